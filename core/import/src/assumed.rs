@@ -13,31 +13,38 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::hint::short;
 use switchyard_scenario::{Detect, Network, NodeSpec, Policies, Scenario, ServiceKind, ServiceSpec, VERSION};
 
-/// The machines: so many, alike.
+/// The default number of identical machines to generate.
 pub(super) const NODE_COUNT: u16 = 3;
-/// What one machine has: processors, mebibytes of memory and of disk.
-pub(super) const HOST_CAPACITY: [f64; 3] = [4.0, 16_384.0, 102_400.0];
-/// The size of an image, in megabytes, and how many of them a node fetches in a second.
+/// The resources of one machine: CPUs, memory in MiB and disk in MiB.
+#[derive(Clone, Copy)]
+pub(super) struct Capacity {
+    pub cpu: f64,
+    pub memory: f64,
+    pub disk: f64,
+}
+/// The default capacity of one machine.
+pub(super) const HOST_CAPACITY: Capacity = Capacity { cpu: 4.0, memory: 16_384.0, disk: 102_400.0 };
+/// The assumed size of a container image, in megabytes.
 pub(super) const IMAGE_MB: f64 = 100.0;
+/// The assumed rate at which a node pulls images, in megabytes per second.
 const BANDWIDTH: f64 = 100.0;
-/// How long a container takes from its start until it serves.
+/// The assumed delay from a container's start until it serves requests.
 pub(super) const START_DELAY: Duration = Duration::SECOND;
-/// The work of a job.
+/// The assumed running time of a job.
 pub(super) const JOB_DURATION: Duration = Duration::from_secs(5);
-/// How long a run is, at least.
+/// The minimum length of a simulation run.
 const RUN_LENGTH_MIN: Duration = Duration::from_secs(180);
 
-/// These in words.
+/// A description of these assumptions for the scenario's summary.
 pub(super) const ASSUMPTIONS_NOTE: &str = "an image is taken to be 100 MB and to be fetched in a second, a container to serve a \
                                 second after its start, a job to be 5 s of work, and machines to have 4 processors \
                                 and 16 GiB where nothing else is said";
 
-/// Machines on which each service finds a place: with the labels that it asks for, and room for the largest container
-/// and for all of them together.
-pub(super) fn nodes(services: &[ServiceSpec], host: [f64; 3]) -> Vec<NodeSpec> {
+/// Generates nodes on which every service can be scheduled. They have the labels that the services require, and enough capacity for the largest container and for all containers together.
+pub(super) fn nodes(services: &[ServiceSpec], min_capacity: Capacity) -> Vec<NodeSpec> {
     let machines = machines(services);
-    let host = RESOURCES.map(str::to_owned).into_iter().zip(host).collect();
-    let sizes = sizes(services, &machines, &host);
+    let min_capacity = RESOURCES.map(str::to_owned).into_iter().zip([min_capacity.cpu, min_capacity.memory, min_capacity.disk]).collect();
+    let sizes = sizes(services, &machines, &min_capacity);
     let mut nodes: Vec<NodeSpec> = Vec::new();
     for machine in machines {
         match nodes.last_mut() {
@@ -47,9 +54,9 @@ pub(super) fn nodes(services: &[ServiceSpec], host: [f64; 3]) -> Vec<NodeSpec> {
             _ => nodes.push(NodeSpec {
                 name: machine.name,
                 labels: machine.labels,
-                cpu: sizes[RESOURCES[0]],
-                memory: sizes[RESOURCES[1]],
-                disk: sizes[RESOURCES[2]],
+                cpu: sizes["cpu"],
+                memory: sizes["memory"],
+                disk: sizes["disk"],
                 extended: sizes
                     .iter()
                     .filter(|(name, size)| !RESOURCES.contains(&name.as_str()) && **size > 0.0)
@@ -67,36 +74,36 @@ const RESOURCES: [&str; 3] = ["cpu", "memory", "disk"];
 
 type Amounts = BTreeMap<String, f64>;
 
-/// What each machine has to have, and no less than `host`.
-fn sizes(services: &[ServiceSpec], machines: &[Machine], host: &Amounts) -> Amounts {
-    let mut largest = host.keys().map(|name| (name.clone(), 0.0)).gather::<Amounts>();
-    let mut held = vec![Amounts::new(); machines.len()];
+/// Returns the capacity that each machine needs of each resource, which is at least `min_capacity`.
+fn sizes(services: &[ServiceSpec], machines: &[Machine], min_capacity: &Amounts) -> Amounts {
+    let mut largest = min_capacity.keys().map(|name| (name.clone(), 0.0)).gather::<Amounts>();
+    let mut loads = vec![Amounts::new(); machines.len()];
     for service in services {
-        let places = eligible_machines(service, machines);
+        let eligible = eligible_machines(service, machines);
         let share = match service.kind {
             ServiceKind::Daemon => 1.0,
-            _ => f64::from(service.replicas) / places.len() as f64,
+            _ => f64::from(service.replicas) / eligible.len() as f64,
         };
         for (name, amount) in amounts(service) {
-            for place in &places {
-                *held[*place].entry(name.clone()).or_default() += amount * share;
+            for index in &eligible {
+                *loads[*index].entry(name.clone()).or_default() += amount * share;
             }
-            let most = largest.entry(name).or_default();
-            *most = f64::max(*most, amount);
+            let max_amount = largest.entry(name).or_default();
+            *max_amount = f64::max(*max_amount, amount);
         }
     }
     let size = |(name, largest): (String, f64)| {
-        let host = host.get(&name).copied().unwrap_or(0.0);
-        let most = held.iter().filter_map(|held| held.get(&name)).copied().fold(0.0, f64::max);
-        let needed = if most > host { most + largest } else { largest };
-        // Whole units, and no more than a node may have: what is larger waits, and says why.
-        let most = if RESOURCES.contains(&name.as_str()) { 4_000_000.0 } else { 1e15 };
-        (name, (needed.min(most) + 0.999).floor().max(host.floor()))
+        let min_capacity = min_capacity.get(&name).copied().unwrap_or(0.0);
+        let max_load = loads.iter().filter_map(|load| load.get(&name)).copied().fold(0.0, f64::max);
+        let needed = if max_load > min_capacity { max_load + largest } else { largest };
+        // Round up to whole units, within the limit for a node. A larger container stays pending, and the simulation reports why.
+        let limit = if RESOURCES.contains(&name.as_str()) { 4_000_000.0 } else { 1e15 };
+        (name, (needed.min(limit) + 0.999).floor().max(min_capacity.floor()))
     };
     largest.into_iter().map(size).gather()
 }
 
-/// What each container of a service holds of a machine.
+/// Returns the resources that each container of `service` reserves on a machine.
 fn amounts(service: &ServiceSpec) -> Amounts {
     let requests = &service.requests;
     let limits = &service.limits;
@@ -105,8 +112,7 @@ fn amounts(service: &ServiceSpec) -> Amounts {
     common.chain(requests.extended.iter().map(|(name, amount)| (name.clone(), *amount as f64))).gather()
 }
 
-/// What these machines are made up with, beside their number and size: a sentence, when there is anything. What every
-/// kubelet says is not worth one, and names are those of nodes that the file speaks of.
+/// Returns a note that lists the labels and extended resources of the generated nodes, or `None` if there are none. Default kubelet labels are omitted, and so are node names, which come from the imported file.
 pub(super) fn assumptions_note(nodes: &[NodeSpec]) -> Option<String> {
     const SHOWN_MAX: usize = 8;
     let mut labels: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
@@ -117,29 +123,29 @@ pub(super) fn assumptions_note(nodes: &[NodeSpec]) -> Option<String> {
     for name in nodes.iter().flat_map(|node| node.extended.keys()) {
         labels.entry(name).or_default();
     }
-    let shorten = |mut words: Vec<String>, between: &str| {
-        if words.len() > SHOWN_MAX {
-            words.truncate(SHOWN_MAX);
-            words.push("...".to_owned());
+    let shorten = |mut items: Vec<String>, separator: &str| {
+        if items.len() > SHOWN_MAX {
+            items.truncate(SHOWN_MAX);
+            items.push("...".to_owned());
         }
-        words.join(between)
+        items.join(separator)
     };
-    let word = |(key, values): (&&str, &BTreeSet<&str>)| {
+    let format_label = |(key, values): (&&str, &BTreeSet<&str>)| {
         let values = values.iter().filter(|value| !value.is_empty()).map(|value| short(value)).collect();
         match shorten(values, "|") {
             values if values.is_empty() => short(key),
             values => format!("{}={values}", short(key)),
         }
     };
-    let words = shorten(labels.iter().map(word).collect(), ", ");
-    (!words.is_empty()).then(|| format!("machines are made up with what the file asks for: {words}"))
+    let list = shorten(labels.iter().map(format_label).collect(), ", ");
+    (!list.is_empty()).then(|| format!("machines are made up with what the file asks for: {list}"))
 }
 
-/// A scenario of services, its machines left out.
+/// Builds a scenario that runs `services`. The caller adds the nodes.
 pub(super) fn scenario(services: Vec<ServiceSpec>) -> Scenario {
     let slowest = services.iter().filter_map(|service| service.health.as_ref()).map(|health| {
-        let tries = Duration((health.interval.0 + health.timeout.0).saturating_mul(health.retries.into()));
-        health.start_period + tries
+        let retry_time = Duration((health.interval.0 + health.timeout.0).saturating_mul(health.retries.into()));
+        health.start_period + retry_time
     });
     let slowest = slowest.max().unwrap_or_default().min(Duration::from_secs(86_400));
     Scenario {

@@ -1,16 +1,8 @@
 //! Compose files: the services of an application, their dependencies and their health checks.
 //!
-//! Read as the Compose specification has them: `depends_on` (a list, or a map with conditions), `links` and what else makes
-//! a service wait for another, `healthcheck`, `restart`, `deploy` (replicas, mode, resources, restart policy, update order,
-//! placement), the older `cpus`, `mem_limit` and `mem_reservation`, `labels`, `profiles`, and services of a `provider`.
-//! Merge keys, `extends`, `!reset`, `!override` and `x-` fields work, and so do files of the first version, which have their
-//! services at the top. Variables in `.env`, files that `include` and `extends` name and `compose.override.yaml` are read
-//! where they are beside the file; a variable without a value is empty. Limits reserve nothing, and a container that fails
-//! its checks is only marked.
+//! The importer follows the Compose specification for `depends_on` (a list, or a map with conditions), `links` and other implicit dependencies, `healthcheck`, `restart`, `deploy` (replicas, mode, resources, restart policy, update order, placement), the older `cpus`, `mem_limit` and `mem_reservation`, `labels`, `profiles`, and services of a `provider`. It supports merge keys, `extends`, `!reset`, `!override`, `x-` fields and version 1 files, whose services are at the top level. It also reads `.env`, `compose.override.yaml` and the files named by `include` and `extends`, if they are available. An unset variable is empty. Limits reserve no resources, and a container that fails its health checks is only marked unhealthy.
 //!
-//! A service that others wait for to complete is a job, and one that they wait for to become healthy has the check of its
-//! image if it says none. A file says nothing of machines, sizes of images and times to start, so these are assumed, which
-//! the summary reports; notes list the unused fields.
+//! A service becomes a job if another waits for it to complete. If another waits for it to become healthy and it has no `healthcheck`, its image is assumed to have one. Compose files do not describe machines, image sizes or start-up times, so these are assumed and reported in the summary. Notes list the unused fields.
 
 mod depends;
 mod deploy;
@@ -38,9 +30,9 @@ use switchyard_scenario::{
     Condition, Expression, Image, Operator, RestartPolicy, Scenario, ScenarioError, ServiceKind, ServiceSpec,
 };
 
-/// Keys of a file that have no meaning here and are not worth a word.
+/// Top-level keys that are not reported as unused.
 const SILENT_KEYS: [&str; 4] = ["version", "name", "services", "include"];
-/// Keys of a service that are read, or only say what happens inside of its containers.
+/// Service keys that are not reported as unused, because they are read or only affect the inside of a container.
 const USED_KEYS: [&str; 29] = [
     "image",
     "build",
@@ -73,16 +65,16 @@ const USED_KEYS: [&str; 29] = [
     "init",
 ];
 
-/// A service of the file, on its way into the scenario.
+/// A parsed service, with the Compose settings that `ServiceSpec` does not hold.
 struct Service {
     spec: ServiceSpec,
     profiles: Vec<String>,
-    /// What it starts without, where that does not start.
+    /// The names of the dependencies marked `required: false`.
     optional: BTreeSet<String>,
 }
 
-pub(super) fn read_file(name: &str, text: &str, beside: FileLoader) -> Result<Imported, ScenarioError> {
-    let mut files = Files::new(beside);
+pub(super) fn read_file(name: &str, text: &str, loader: FileLoader) -> Result<Imported, ScenarioError> {
+    let mut files = Files::new(loader);
     read_all(name, text, &mut files).map_err(|error| files.locate_error(error))
 }
 
@@ -120,9 +112,9 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
     Ok(Imported { scenario, ignored: std::mem::take(&mut files.ignored).sentences() })
 }
 
-/// Whether a text in YAML that is no scenario is a Compose file, by the keys at its top.
+/// Returns whether YAML `text`, which is not a scenario, is a Compose file. `keys` are its top-level keys.
 pub(super) fn is_compose(keys: &[String], text: &str) -> bool {
-    let has = |key: &str| keys.iter().any(|known| known == key);
+    let has = |key: &str| keys.iter().any(|candidate| candidate == key);
     if has("nodes") {
         false
     } else if has("services") || has("include") {
@@ -130,23 +122,23 @@ pub(super) fn is_compose(keys: &[String], text: &str) -> bool {
     } else if has("version") {
         false
     } else {
-        yaml::documents(text).is_ok_and(|all| all.first().is_some_and(project::is_first_version))
+        yaml::documents(text).is_ok_and(|documents| documents.first().is_some_and(project::is_first_version))
     }
 }
 
 fn services(node: &Node, files: &mut Files) -> Result<Vec<Service>, ReadError> {
-    // What is called x-something and runs nothing is a part for others.
-    let runs = |pair: &&Pair| {
+    // An `x-` entry with nothing to run is a fragment that other services reuse.
+    let is_service = |pair: &&Pair| {
         !pair.key.starts_with("x-") || ["image", "build", "provider"].iter().any(|key| pair.node.get(key).is_some())
     };
-    let pairs: Vec<&Pair> = entries(node)?.iter().filter(runs).collect();
+    let pairs: Vec<&Pair> = entries(node)?.iter().filter(is_service).collect();
     let names: BTreeSet<&str> = pairs.iter().map(|pair| pair.key.as_ref()).collect();
     let read = |pair: &&Pair| service(pair, &names, files).map_err(|error| error.within(&pair.key));
     let mut services = pairs.iter().map(read).collect::<Result<Vec<_>, _>>()?;
-    // What others wait for to complete comes to an end.
+    // A service must terminate if another waits for it to complete, so it becomes a job.
     let awaited = |service: &Service| {
-        let ends = service.spec.depends_on.iter().filter(|(_, condition)| **condition == Condition::Completed);
-        ends.map(|(name, _)| name.clone()).collect::<Vec<_>>()
+        let completions = service.spec.depends_on.iter().filter(|(_, condition)| **condition == Condition::Completed);
+        completions.map(|(name, _)| name.clone()).collect::<Vec<_>>()
     };
     let jobs: BTreeSet<String> = services.iter().flat_map(awaited).collect();
     for Service { spec, .. } in &mut services {
@@ -162,31 +154,31 @@ fn services(node: &Node, files: &mut Files) -> Result<Vec<Service>, ReadError> {
     Ok(services)
 }
 
-/// What others wait for to become healthy is watched: by the check of its image, if the file has none for it.
+/// Adds a default health check, assumed to come from the image, to each service that has none although another service waits for it to become healthy.
 fn add_health_checks(services: &mut [Service], pairs: &[&Pair], files: &mut Files) -> Result<(), ReadError> {
     let mut assumed = BTreeSet::new();
-    for (place, pair) in pairs.iter().enumerate() {
-        let awaited = services[place].spec.depends_on.iter().filter(|it| *it.1 == Condition::Healthy);
-        let awaited: Vec<String> = awaited.map(|it| it.0.clone()).collect();
+    for (index, pair) in pairs.iter().enumerate() {
+        let awaited = services[index].spec.depends_on.iter().filter(|dependency| *dependency.1 == Condition::Healthy);
+        let awaited: Vec<String> = awaited.map(|dependency| dependency.0.clone()).collect();
         for name in awaited {
             let Some(other) = services.iter().position(|other| other.spec.name == name) else { continue };
             if services[other].spec.health.is_some() {
                 continue;
             }
             if field(&pairs[other].node, "provider").is_some() {
-                services[place].spec.depends_on.insert(name, Condition::Started);
+                services[index].spec.depends_on.insert(name, Condition::Started);
                 continue;
             }
             if field(&pairs[other].node, "healthcheck").is_some() {
-                let at = field(&pair.node, "depends_on").and_then(|node| node.get(&name)).unwrap_or(&pair.node);
+                let error_node = field(&pair.node, "depends_on").and_then(|node| node.get(&name)).unwrap_or(&pair.node);
                 let message = format!("the healthcheck of {name} is disabled, so it never becomes healthy");
-                return Err(ReadError::at(at.mark, message).within(&name).within("depends_on").within(&pair.key));
+                return Err(ReadError::at(error_node.mark, message).within(&name).within("depends_on").within(&pair.key));
             }
             assumed.insert(other);
         }
     }
-    for place in assumed {
-        let spec = &mut services[place].spec;
+    for index in assumed {
+        let spec = &mut services[index].spec;
         files.ignored.add(format!("{} has no healthcheck, so that of its image is assumed", spec.name));
         spec.health = Some(health::default_health());
     }
@@ -209,10 +201,10 @@ fn service(pair: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Ser
         spec.start = Duration::ZERO;
     }
     read(node, "restart", |policy| restart::restart(policy, &mut spec.restart))?;
-    let needs = depends::read_dependencies(pair, names, files)?;
-    spec.depends_on = needs.conditions;
+    let dependencies = depends::read_dependencies(pair, names, files)?;
+    spec.depends_on = dependencies.conditions;
     let ignored = &mut files.ignored;
-    spec.health = read(node, "healthcheck", |it| health::health(it, ignored))?.flatten();
+    spec.health = read(node, "healthcheck", |check| health::health(check, ignored))?.flatten();
     spec.labels = read(node, "labels", labels)?.unwrap_or_default();
     spec.limits.cpu = read(node, "cpus", deploy::cpus)?;
     spec.limits.memory = read(node, "mem_limit", parse_memory)?;
@@ -228,7 +220,7 @@ fn service(pair: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Ser
     deploy::clamp_requests(&mut spec);
     note_unused_keys(node, &USED_KEYS, "a service", ignored)?;
     let profiles = read(node, "profiles", |list| read_each(list, word))?.unwrap_or_default();
-    Ok(Service { spec, profiles, optional: needs.optional })
+    Ok(Service { spec, profiles, optional: dependencies.optional })
 }
 
 fn image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadError> {
@@ -238,7 +230,7 @@ fn image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadError>
         files.ignored.add(format!("{name} comes from a provider ({kind}) and is taken to be there at once"));
         return Ok(Image { name: format!("{name} (provided)"), size: 0.0 });
     }
-    // Without the values of its variables there may be nothing left of a name.
+    // The image name may have no letters or digits left if its variables are unset.
     if let Some(image) = read(node, "image", word)?.filter(|image| image.contains(char::is_alphanumeric)) {
         return Ok(named(image));
     }
@@ -246,7 +238,7 @@ fn image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadError>
         return Ok(named(format!("{name} (built)")));
     }
     match &node.value {
-        // In a file that is not there, there may be more of it.
+        // The rest of the service's definition may be in a missing file.
         Value::Map(_) if files.has_missing_file || node.get("image").or(node.get("build")).is_some() => {
             Ok(named(name.to_owned()))
         }

@@ -1,13 +1,6 @@
-//! Comma-separated values and other tables: one task a row, under a row that names the columns.
+//! Imports CSV files and other tables that have a header row and one task per row.
 //!
-//! [`table`](super::table) reads the columns: `arrival` and `length` by all their usual names, and where a column is
-//! there `id` or `name`, `class`, `priority` (the smaller goes first), `cpu`, `memory`, `disk`, `deadline` (how long after
-//! the arrival), `estimate` (of the length), `weight`, `period`, `io_every` with `io_length` (I/O of that length after
-//! every so much work), `tenant`, `region`, `key`, `after` (names with semicolons between them) and `output`. Times are
-//! seconds, or have a unit. A file of tasks says nothing of machines, so there is one node that holds the largest task (or
-//! one in each region that a task names), and it runs them in the order of arrival, that of the rows among equals.
-//! A job's CPU and I/O bursts have a column each, or stand in its length as `3 (2) 2`.
-//! Where a table has estimates, size-based policies use these, as with a log in SWF.
+//! [`table`](super::table) reads the columns: `arrival` and `length` under all their common names, and optionally `id` or `name`, `class`, `priority` (smaller runs first), `cpu`, `memory`, `disk`, `deadline` (relative to the arrival), `estimate` (of the length), `weight`, `period`, `io_every` with `io_length` (an I/O wait of `io_length` after each `io_every` of work), `tenant`, `region`, `key`, `after` (names separated by semicolons) and `output`. Times are in seconds unless they have a unit. A table does not describe machines, so one node is generated that fits the largest task (or one in each region that a task names). It runs the tasks in arrival order, with ties in row order. A job's CPU and I/O bursts have a column each, or are written in its length as `3 (2) 2`. If a table has estimates, size-based policies use them, as with a Standard Workload Format (SWF) log.
 
 mod periodic;
 
@@ -19,7 +12,7 @@ use switchyard_scenario::{
     Additions, NodeSpec, Policies, RunConfig, Scenario, ScenarioError, Source, TaskSpec, VERSION,
 };
 
-/// The most classes: each has a colour, and a line in every list.
+/// The maximum number of task classes. Each class needs a colour and a line in every list.
 const CLASSES_MAX: usize = 100;
 
 pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<Contents, TableError> {
@@ -60,11 +53,11 @@ pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<Contents, 
     Ok(Contents { config: RunConfig::new(scenario, additions), ignored: notes })
 }
 
-/// A scheduler knows what owners say of their tasks, not what these will take.
+/// Returns the scenario's policies. If any task has an estimate, predictions use the estimates, because a real scheduler does not know the true lengths.
 fn policies(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Policies {
     let count = tasks.iter().filter(|task| task.estimate.is_none()).count();
-    let all = tasks.len();
-    if count == all {
+    let total = tasks.len();
+    if count == total {
         return Policies::default();
     }
     notes.push(
@@ -73,53 +66,52 @@ fn policies(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Policies {
             .to_owned(),
     );
     if count > 0 {
-        let what = "had no time limit or estimate: the true length is used";
-        notes.push(format!("{count} of {all} jobs {what}"));
+        let description = "had no time limit or estimate: the true length is used";
+        notes.push(format!("{count} of {total} jobs {description}"));
     }
     Policies { predict: Policy::new("estimate").expect("the table has estimate"), ..Policies::default() }
 }
 
-/// A source for each class, in the order in which they first appear; one for all where tasks of several classes arrive
-/// together, since only within a source do those keep their order, and where `keeps_indices`.
+/// Groups the tasks into one source per class, in order of first appearance. Uses a single source if `keeps_indices` is set, or if tasks of different classes arrive at the same time, since ties keep their order only within a source.
 fn sources(mut tasks: Vec<TaskSpec>, keeps_indices: bool) -> Result<Vec<Source>, ScenarioError> {
     let mut classes: Vec<String> = Vec::new();
     let mut arrivals = Vec::with_capacity(tasks.len());
     for task in &mut tasks {
         let class = task.class.take().unwrap_or_else(|| "tasks".to_owned());
-        let place = classes.iter().position(|known| *known == class).unwrap_or_else(|| {
+        let class_index = classes.iter().position(|existing| *existing == class).unwrap_or_else(|| {
             classes.push(class);
             classes.len() - 1
         });
-        if place == CLASSES_MAX {
+        if class_index == CLASSES_MAX {
             let message = format!("more than {CLASSES_MAX} classes: expected a few kinds of tasks");
             return Err(ScenarioError { path: "class".to_owned(), ..ScenarioError::without_position(message) });
         }
-        arrivals.push((task.arrival, place as u8));
+        arrivals.push((task.arrival, class_index as u8));
     }
-    let places: Vec<u8> = arrivals.iter().map(|(_, class)| *class).collect();
+    let class_indices: Vec<u8> = arrivals.iter().map(|(_, class)| *class).collect();
     arrivals.sort_unstable();
-    let meet = arrivals.windows(2).any(|pair| pair[0].0 == pair[1].0 && pair[0].1 != pair[1].1);
-    if meet || keeps_indices {
-        for (task, place) in tasks.iter_mut().zip(places).filter(|(_, place)| *place > 0) {
-            task.class = Some(classes[usize::from(place)].clone());
+    let has_ties = arrivals.windows(2).any(|pair| pair[0].0 == pair[1].0 && pair[0].1 != pair[1].1);
+    if has_ties || keeps_indices {
+        for (task, class_index) in tasks.iter_mut().zip(class_indices).filter(|(_, class_index)| *class_index > 0) {
+            task.class = Some(classes[usize::from(class_index)].clone());
         }
         return Ok(vec![Source::written(classes.swap_remove(0), tasks)]);
     }
     let mut sources: Vec<_> = classes.into_iter().map(|class| Source::written(class, Vec::new())).collect();
-    for (task, place) in tasks.into_iter().zip(places) {
-        sources[usize::from(place)].tasks.push(task);
+    for (task, class_index) in tasks.into_iter().zip(class_indices) {
+        sources[usize::from(class_index)].tasks.push(task);
     }
     Ok(sources)
 }
 
-/// A node that holds the largest task; one in each region, when the tasks name some.
+/// Returns one node that fits the largest task, or one per region if the tasks name regions.
 fn nodes(tasks: &[TaskSpec]) -> Vec<NodeSpec> {
-    let most = |amount: fn(&TaskSpec) -> Option<f64>, least: f64| tasks.iter().filter_map(amount).fold(least, f64::max);
+    let max_of = |amount: fn(&TaskSpec) -> Option<f64>, min: f64| tasks.iter().filter_map(amount).fold(min, f64::max);
     let regions: BTreeSet<_> = tasks.iter().filter_map(|task| task.region.as_deref()).collect();
     let node = |region: Option<&str>| NodeSpec {
-        cpu: most(|task| task.cpu, 1.0),
-        memory: most(|task| task.memory, 0.0),
-        disk: most(|task| task.disk, 0.0),
+        cpu: max_of(|task| task.cpu, 1.0),
+        memory: max_of(|task| task.memory, 0.0),
+        disk: max_of(|task| task.disk, 0.0),
         region: region.map(str::to_owned),
         ..NodeSpec::default()
     };

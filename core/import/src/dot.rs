@@ -1,12 +1,8 @@
-//! DOT graphs: a task for each vertex, which waits for those that an arrow leads from, or for those that it leads to where
-//! arrows mean "depends on" (`arrows.rs` tells which tools draw which). A task is called by its vertex's label.
+//! Imports Graphviz DOT graphs. Each vertex becomes a task, named after its label. A task waits for its predecessors, or for its successors if the edges mean "depends on" (`arrows.rs` lists the convention of each tool).
 //!
-//! Read is the whole language of Graphviz: chains, subgraphs on either end of an arrow, defaults, ports, quoted and HTML
-//! names, comments. Of the attributes `work` (or `runtime`, `duration`, `time`, `weight`, `cost`: seconds, or with a unit),
-//! `cpu`, `memory`, `output` and `class` are used; how a graph is drawn is not. A vertex without any is 1 s of work.
+//! The whole DOT language is supported: edge chains, subgraphs at either end of an edge, defaults, ports, quoted and HTML names, and comments. The attributes used are `work` (or `runtime`, `duration`, `time`, `weight`, `cost`; in seconds or with a unit), `cpu`, `memory`, `output` and `class`. Style attributes are ignored. A vertex has 1 s of work by default.
 //!
-//! The parser is our own: of those there are, one is under the GPL and one brings a grammar engine larger than this page's
-//! other importers together, and its errors have no places.
+//! The parser is our own. One existing parser is under the GPL. Another needs a grammar engine larger than all the web page's other importers together, and its errors have no source positions.
 
 mod arrows;
 mod label;
@@ -24,9 +20,11 @@ use switchyard_base::policy::Policy;
 use switchyard_base::yaml::{Mark, ReadError};
 use switchyard_scenario::{Binding, NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec, VERSION};
 
-/// Attributes that say how much work a vertex is.
+/// The attributes that can give a vertex's amount of work.
 const WORK_ATTRIBUTES: [&str; 6] = ["work", "runtime", "duration", "time", "weight", "cost"];
-/// Attributes that only say how a graph is drawn.
+/// The maximum number of distinct values of the `class` attribute.
+const CLASSES_MAX: usize = 100;
+/// The attributes that only affect how a graph is drawn.
 const STYLE_ATTRIBUTES: [&str; 24] = [
     "label",
     "shape",
@@ -54,7 +52,7 @@ const STYLE_ATTRIBUTES: [&str; 24] = [
     "image",
 ];
 
-/// What the arrows mean is told by `arrows`, or else by the graph.
+/// Imports a DOT file. `arrows` gives the meaning of the edges; if it is `None`, the meaning is detected from the graph.
 pub(super) fn read_file(name: &str, text: &str, arrows: Option<Arrows>) -> Result<Imported, ScenarioError> {
     let mut graph = parser::parse(text)?;
     if graph.vertices.is_empty() {
@@ -69,8 +67,8 @@ pub(super) fn read_file(name: &str, text: &str, arrows: Option<Arrows>) -> Resul
         reverse_edges(&mut graph);
     }
     let names = label::names(&graph);
-    // Bazel draws one where a source file has the name of its target.
-    let loops: Vec<_> = (0..names.len()).filter(|place| graph.vertices[*place].predecessors.remove(place)).collect();
+    // Remove self-loops. Bazel emits one if a source file has the same name as its target.
+    let loops: Vec<_> = (0..names.len()).filter(|index| graph.vertices[*index].predecessors.remove(index)).collect();
     if let Some(first) = loops.first() {
         let count = loops.len();
         let first = short(&names[*first]);
@@ -79,21 +77,21 @@ pub(super) fn read_file(name: &str, text: &str, arrows: Option<Arrows>) -> Resul
     let mut sources: Vec<Source> = Vec::new();
     for (vertex, name) in graph.vertices.iter().zip(&names) {
         let (class, task) = task(vertex, name, &names, &mut ignored)?;
-        let place = sources.iter().position(|source| source.class == class).unwrap_or_else(|| {
+        let index = sources.iter().position(|source| source.class == class).unwrap_or_else(|| {
             sources.push(Source::written(class, Vec::new()));
             sources.len() - 1
         });
-        if place == 100 {
+        if index == CLASSES_MAX {
             return Err(ScenarioError::without_position("more than 100 classes of vertices"));
         }
-        sources[place].tasks.push(task);
+        sources[index].tasks.push(task);
     }
     let tasks = || sources.iter().flat_map(|source| &source.tasks);
-    let most = |amount: fn(&TaskSpec) -> Option<f64>, least: f64| tasks().filter_map(amount).fold(least, f64::max);
+    let max_of = |amount: fn(&TaskSpec) -> Option<f64>, min: f64| tasks().filter_map(amount).fold(min, f64::max);
     let node = NodeSpec {
         count: 4,
-        cpu: most(|task| task.cpu, 1.0),
-        memory: most(|task| task.memory, 0.0),
+        cpu: max_of(|task| task.cpu, 1.0),
+        memory: max_of(|task| task.memory, 0.0),
         ..NodeSpec::default()
     };
     let edges: usize = tasks().map(|task| task.after.len()).sum();
@@ -118,28 +116,28 @@ pub(super) fn read_file(name: &str, text: &str, arrows: Option<Arrows>) -> Resul
     Ok(Imported { scenario, ignored: note.into_iter().chain(ignored.sentences()).collect() })
 }
 
-/// Every arrow leads the other way.
+/// Reverses the direction of every edge.
 fn reverse_edges(graph: &mut Graph) {
-    let mut turned = vec![BTreeSet::new(); graph.vertices.len()];
+    let mut reversed = vec![BTreeSet::new(); graph.vertices.len()];
     for (to, vertex) in graph.vertices.iter().enumerate() {
         for from in &vertex.predecessors {
-            turned[*from].insert(to);
+            reversed[*from].insert(to);
         }
     }
-    for (vertex, before) in graph.vertices.iter_mut().zip(turned) {
-        vertex.predecessors = before;
+    for (vertex, predecessors) in graph.vertices.iter_mut().zip(reversed) {
+        vertex.predecessors = predecessors;
     }
 }
 
 fn task(vertex: &Vertex, name: &str, names: &[String], ignored: &mut Ignored) -> Result<(String, TaskSpec), ReadError> {
-    let at = |key: &str| vertex.attributes.get(key);
-    let work = WORK_ATTRIBUTES.iter().find_map(|key| at(key));
+    let attribute = |key: &str| vertex.attributes.get(key);
+    let work = WORK_ATTRIBUTES.iter().find_map(|key| attribute(key));
     let work = match work {
         None => Duration::SECOND,
         Some((value, mark)) => value.parse().map_err(|error| ReadError::at(*mark, format!("{error}")))?,
     };
     let amount = |key: &str| {
-        at(key).map(|(value, mark)| number(value, *mark)).transpose().map_err(|error: ReadError| error.within(key))
+        attribute(key).map(|(value, mark)| number(value, *mark)).transpose().map_err(|error: ReadError| error.within(key))
     };
     for key in vertex.attributes.keys() {
         let used =
@@ -157,7 +155,7 @@ fn task(vertex: &Vertex, name: &str, names: &[String], ignored: &mut Ignored) ->
         after: vertex.predecessors.iter().map(|other| names[*other].clone()).collect(),
         ..TaskSpec::default()
     };
-    Ok((at("class").map_or_else(|| "tasks".to_owned(), |(class, _)| class.clone()), task))
+    Ok((attribute("class").map_or_else(|| "tasks".to_owned(), |(class, _)| class.clone()), task))
 }
 
 fn number(text: &str, mark: Mark) -> Result<f64, ReadError> {
@@ -165,5 +163,5 @@ fn number(text: &str, mark: Mark) -> Result<f64, ReadError> {
     parsed.ok_or_else(|| ReadError::at(mark, format!("{:?} where a number from 0 up was expected", short(text))))
 }
 
-/// Attributes by name, each with its value and its place.
+/// Attributes by name, each with its value and source position.
 type Attributes = BTreeMap<String, (String, Mark)>;

@@ -1,13 +1,10 @@
 //! Detection and decoding of text encodings.
 //!
-//! UTF-8 is taken as it is. UTF-16 is known by its byte order mark, or by the zero that every ASCII character has in it.
-//! Bytes that are neither are Windows-1252, which Latin-1 is a part of: single letters between ASCII. Those that mostly
-//! come in pairs are another encoding, such as GBK, and refused: its names would be read as others. Lines end in `\n` or
-//! `\r\n`; the lone `\r` of old systems becomes `\n`. The tables of a library for every encoding weigh more than all importers.
+//! UTF-8 is used unchanged. UTF-16 is recognised by its byte order mark, or by the zero byte of each ASCII character. Other input is read as Windows-1252, a superset of Latin-1, if its non-ASCII bytes are mostly isolated. If they mostly come in pairs, it is in another encoding, such as GBK, and is rejected because its names would be garbled. Lines end in `\n` or `\r\n`; the lone `\r` of old systems becomes `\n`. The tables of a general encoding library would be larger than all the importers.
 
 use std::borrow::Cow;
 
-/// The text without its byte order mark; `None` when it is in none of these encodings.
+/// Decodes `bytes` and removes any byte order mark. Returns `None` if the encoding is not UTF-8, UTF-16 or Windows-1252.
 pub(super) fn decode(bytes: &[u8]) -> Option<Cow<'_, str>> {
     let text = match bytes {
         [0xff, 0xfe, rest @ ..] => Cow::Owned(utf16(rest, u16::from_le_bytes)),
@@ -23,39 +20,40 @@ pub(super) fn decode(bytes: &[u8]) -> Option<Cow<'_, str>> {
 
 fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> String {
     let units = bytes.chunks_exact(2).map(|pair| unit([pair[0], pair[1]]));
-    char::decode_utf16(units).map(|read| read.unwrap_or(char::REPLACEMENT_CHARACTER)).collect()
+    char::decode_utf16(units).map(|decoded| decoded.unwrap_or(char::REPLACEMENT_CHARACTER)).collect()
 }
 
-/// Which byte of each two is zero in most of them, when the other never is: 0 or 1.
+/// Returns the position (0 or 1) that is zero in most byte pairs, provided that the other position is never zero.
 fn zero_byte_parity(bytes: &[u8]) -> Option<usize> {
-    let pairs = bytes.len().min(4_000) / 2;
+    const SAMPLE_BYTES: usize = 4_000;
+let pairs = bytes.len().min(SAMPLE_BYTES) / 2;
     let zeros = |half: usize| (0..pairs).filter(|pair| bytes[2 * pair + half] == 0).count();
     (0..2).find(|half| zeros(*half) > pairs / 2 && zeros(1 - half) == 0)
 }
 
-/// UTF-8, and Windows-1252 where it is not.
+/// Decodes `bytes` as UTF-8, falling back to Windows-1252.
 fn decode_8_bit(bytes: &[u8]) -> Option<Cow<'_, str>> {
     if let Ok(text) = std::str::from_utf8(bytes) {
         return Some(Cow::Borrowed(text));
     }
     let mut valid = 0;
-    let mut broken = 0;
+    let mut invalid = 0;
     for chunk in bytes.utf8_chunks() {
-        valid += chunk.valid().chars().filter(|letter| !letter.is_ascii()).count();
-        broken += usize::from(!chunk.invalid().is_empty());
+        valid += chunk.valid().chars().filter(|ch| !ch.is_ascii()).count();
+        invalid += usize::from(!chunk.invalid().is_empty());
     }
-    if valid > 4 * broken {
-        // A few letters were damaged on the way.
+    if valid > 4 * invalid {
+        // The text is UTF-8 with a few corrupted characters.
         return Some(String::from_utf8_lossy(bytes));
     }
-    let high = bytes.iter().filter(|byte| !byte.is_ascii()).count();
+    let non_ascii = bytes.iter().filter(|byte| !byte.is_ascii()).count();
     let in_pairs = bytes.windows(2).filter(|pair| !pair[0].is_ascii() && !pair[1].is_ascii()).count();
-    let is_western = in_pairs < 2 || in_pairs * 3 < high;
+    let is_western = in_pairs < 2 || in_pairs * 3 < non_ascii;
     is_western.then(|| Cow::Owned(bytes.iter().map(|byte| windows_1252(*byte)).collect()))
 }
 
 fn windows_1252(byte: u8) -> char {
-    /// 0x80 to 0x9f; the others are those of Unicode.
+    /// The characters for the bytes 0x80 to 0x9f. All other bytes equal their Unicode code points.
     const HIGH: [char; 32] = [
         '€', '\u{81}', '‚', 'ƒ', '„', '…', '†', '‡', 'ˆ', '‰', 'Š', '‹', 'Œ', '\u{8d}', 'Ž', '\u{8f}', '\u{90}', '‘',
         '’', '“', '”', '•', '–', '—', '˜', '™', 'š', '›', 'œ', '\u{9d}', 'ž', 'Ÿ',
@@ -67,7 +65,7 @@ fn windows_1252(byte: u8) -> char {
 }
 
 fn normalise_newlines(text: Cow<'_, str>) -> Cow<'_, str> {
-    let is_lone = |(at, _): (usize, &str)| text.as_bytes().get(at + 1) != Some(&b'\n');
+    let is_lone = |(offset, _): (usize, &str)| text.as_bytes().get(offset + 1) != Some(&b'\n');
     if text.match_indices('\r').any(is_lone) {
         Cow::Owned(text.replace("\r\n", "\n").replace('\r', "\n"))
     } else {
@@ -80,22 +78,22 @@ mod tests {
     use super::decode;
 
     #[test]
-    fn a_text_is_the_same_in_every_encoding() {
+    fn every_encoding_decodes_to_the_same_text() {
         let text = "a: Zoë\nb: 1\n";
-        let wide = |unit: fn(u16) -> [u8; 2], mark: &str| {
-            format!("{mark}{text}").encode_utf16().flat_map(unit).collect::<Vec<u8>>()
+        let encode_utf16 = |unit: fn(u16) -> [u8; 2], bom: &str| {
+            format!("{bom}{text}").encode_utf16().flat_map(unit).collect::<Vec<u8>>()
         };
-        let all = [
+        let encodings = [
             text.as_bytes().to_vec(),
             format!("\u{feff}{text}").into_bytes(),
-            wide(u16::to_le_bytes, "\u{feff}"),
-            wide(u16::to_be_bytes, "\u{feff}"),
-            wide(u16::to_le_bytes, ""),
-            wide(u16::to_be_bytes, ""),
+            encode_utf16(u16::to_le_bytes, "\u{feff}"),
+            encode_utf16(u16::to_be_bytes, "\u{feff}"),
+            encode_utf16(u16::to_le_bytes, ""),
+            encode_utf16(u16::to_be_bytes, ""),
             b"a: Zo\xeb\nb: 1\n".to_vec(),
             text.replace('\n', "\r").into_bytes(),
         ];
-        for bytes in all {
+        for bytes in encodings {
             assert_eq!(decode(&bytes).unwrap(), text, "{bytes:x?}");
         }
         assert_eq!(decode(b"5 \x80 \x96 x").unwrap(), "5 € – x");

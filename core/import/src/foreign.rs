@@ -1,4 +1,4 @@
-//! Files of tracing, load-testing and monitoring tools. They have no importer, so an error names the kind and says what to do.
+//! Files of tracing, load-testing and monitoring tools. They have no importer, so the error names the format and gives advice.
 
 mod detect;
 
@@ -36,19 +36,19 @@ pub enum ForeignFile {
 }
 
 impl ForeignFile {
-    /// Looks at the first 64 KiB of a file, which may be compressed with gzip or cut off.
+    /// Rejects a file in a recognised foreign format. Examines only the first 64 KiB, so the file may be truncated. It may also be compressed with gzip.
     ///
     /// # Errors
-    /// Returns the kind of the file, if it is one of these.
+    /// Returns an error if the file is a `ForeignFile`. The error is its kind.
     pub fn refuse(bytes: &[u8]) -> Result<(), Self> {
         let Ok(incoming) = Incoming::new(bytes) else { return Ok(()) };
         encoding::decode(incoming.head()).and_then(|text| detect::detect(&text)).map_or(Ok(()), Err)
     }
 
-    /// Works like [`Self::refuse`], but accepts the traces that the laboratory draws.
+    /// Works like [`Self::refuse`], but accepts Jaeger and OpenTelemetry traces, which the web page can draw.
     ///
     /// # Errors
-    /// Returns the kind of a file that cannot be drawn.
+    /// Returns an error if the file is a `ForeignFile` that cannot be drawn. The error is its kind.
     pub fn refuse_undrawable(bytes: &[u8]) -> Result<(), Self> {
         match Self::refuse(bytes) {
             Err(Self::Jaeger | Self::Otlp) => Ok(()),

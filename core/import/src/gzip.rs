@@ -1,17 +1,17 @@
-//! Gzip (RFC 1952), unpacked as it is read. Archives publish their logs in this form.
+//! Streaming gzip (RFC 1952) decompression. Workload archives publish their logs in this form.
 
 use flate2::bufread::GzDecoder;
 use std::io::{self, BufRead, ErrorKind, Read};
 
-/// What every file of this kind begins with.
+/// The magic bytes at the start of every gzip file.
 pub(super) const MAGIC: [u8; 2] = [0x1f, 0x8b];
 
-/// The members of a file, one after another. The library's `MultiGzDecoder` would refuse padding after the last, as tapes have it.
+/// A reader that decompresses all members of a gzip file in order. Unlike `MultiGzDecoder`, it accepts padding after the last member, as written to tapes.
 pub(super) struct GzipReader<R>(Option<GzDecoder<R>>);
 
 impl<R: BufRead> GzipReader<R> {
-    pub fn new(packed: R) -> Self {
-        Self(Some(GzDecoder::new(packed)))
+    pub fn new(compressed: R) -> Self {
+        Self(Some(GzDecoder::new(compressed)))
     }
 }
 
@@ -21,8 +21,8 @@ impl<R: BufRead> Read for GzipReader<R> {
             if let length @ 1.. = member.read(out).map_err(|error| reword_error(error, member.header().is_some()))? {
                 return Ok(length);
             }
-            let goes_on = member.get_mut().fill_buf()?.starts_with(&MAGIC[..1]);
-            self.0 = self.0.take().filter(|_| goes_on).map(|member| GzDecoder::new(member.into_inner()));
+            let has_next_member = member.get_mut().fill_buf()?.starts_with(&MAGIC[..1]);
+            self.0 = self.0.take().filter(|_| has_next_member).map(|member| GzDecoder::new(member.into_inner()));
         }
         Ok(0)
     }

@@ -1,60 +1,59 @@
-//! Streaming input: files are unpacked, and read in blocks of whole lines.
+//! Streaming input: files are decompressed and read in blocks of whole lines.
 //!
-//! Logs of workloads are long, and what is kept of a line is little. So they need not be in memory as a whole: a
-//! [`Lines`] holds one block of text, in UTF-8 whatever the file is written in.
+//! Workload logs are long and little of each line is kept, so they need not be in memory all at once. [`Lines`] holds one block of text, converted to UTF-8.
 
 use super::{Format, decode_text, encoding, format_of, gzip};
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 use switchyard_scenario::{RunConfig, Scenario, ScenarioError, TEXT_LIMIT, VERSION};
 
-/// How much of a file is read at once, and looked at to find out its format.
+/// The number of bytes read at a time, and examined to detect the format.
 const BLOCK: usize = 1 << 16;
 
-/// A file that is read as it comes, unpacked when gzip packed it.
+/// A streamed input file, decompressed on the fly if it is gzipped.
 pub struct Incoming<'a> {
     head: Vec<u8>,
     rest: Box<dyn BufRead + 'a>,
 }
 
 impl<'a> Incoming<'a> {
-    /// Begins to read a file.
+    /// Wraps `file` and reads its first block.
     ///
     /// # Errors
-    /// What the file says, or what is wrong with its packing.
+    /// Returns an error if reading or decompression fails.
     pub fn new(mut file: impl BufRead + 'a) -> io::Result<Self> {
         let mut head = Vec::new();
         file.by_ref().take(gzip::MAGIC.len() as u64).read_to_end(&mut head)?;
         let mut rest: Box<dyn BufRead> = Box::new(file);
         if head == gzip::MAGIC {
-            let packed = Cursor::new(std::mem::take(&mut head)).chain(rest);
-            rest = Box::new(BufReader::with_capacity(BLOCK, gzip::GzipReader::new(packed)));
+            let compressed = Cursor::new(std::mem::take(&mut head)).chain(rest);
+            rest = Box::new(BufReader::with_capacity(BLOCK, gzip::GzipReader::new(compressed)));
         }
         rest.by_ref().take(BLOCK as u64).read_to_end(&mut head)?;
         Ok(Self { head, rest })
     }
 
-    /// Returns the bytes that were read so far, unpacked: at least the first 64 KiB of a file that has as many.
+    /// Returns the decompressed bytes read so far: at least the first 64 KiB, or the whole file if it is shorter.
     #[doc(hidden)]
     pub fn head(&self) -> &[u8] {
         &self.head
     }
 
-    /// Its format, given or found out, when that is a log: one that may be of any length.
+    /// Returns the file's format (`format`, or else the detected one) if it is a log format, which has no length limit.
     pub fn log(&self, format: Option<Format>, name: &str) -> Option<Format> {
         let format = format.or_else(|| format_of(name, &encoding::decode(&self.head)?));
         format.filter(|format| matches!(format, Format::Swf | Format::Csv))
     }
 
-    /// True when it begins as [`Scenario::to_yaml`] does.
+    /// Returns whether the file begins like the output of [`Scenario::to_yaml`].
     pub fn is_written_scenario(&self) -> bool {
-        let is_version = |line: &str| line.strip_prefix("version:").is_some_and(|it| it.trim().parse() == Ok(VERSION));
+        let is_version = |line: &str| line.strip_prefix("version:").is_some_and(|version| version.trim().parse() == Ok(VERSION));
         encoding::decode(&self.head).is_some_and(|text| text.lines().next().is_some_and(is_version))
     }
 
-    /// The same file, read to its end and unpacked, but not parsed. `check` sees each block as it comes.
+    /// Reads and decompresses the rest of the file into memory, without parsing it. Calls `check` on each block.
     ///
     /// # Errors
-    /// The first of `check`, what the file says, or what is wrong with its packing.
+    /// Returns an error if `check`, reading or decompression fails.
     pub fn load(mut self, mut check: impl FnMut(&[u8]) -> io::Result<()>) -> io::Result<Self> {
         let mut checked = 0;
         while checked < self.head.len() {
@@ -65,17 +64,17 @@ impl<'a> Incoming<'a> {
         Ok(Self { head: self.head, rest: Box::new(io::empty()) })
     }
 
-    /// All of it, or the first `most` bytes.
+    /// Returns the decompressed contents, and stops reading once it has `limit` bytes.
     ///
     /// # Errors
-    /// What the file says, or what is wrong with its packing.
-    pub fn bytes(self, most: usize) -> io::Result<Vec<u8>> {
+    /// Returns an error if reading or decompression fails.
+    pub fn bytes(self, limit: usize) -> io::Result<Vec<u8>> {
         let Self { head: mut bytes, rest } = self;
-        rest.take(most.saturating_sub(bytes.len()) as u64).read_to_end(&mut bytes)?;
+        rest.take(limit.saturating_sub(bytes.len()) as u64).read_to_end(&mut bytes)?;
         Ok(bytes)
     }
 
-    /// Its text, line by line.
+    /// Converts the file into a reader of UTF-8 lines.
     pub(super) fn lines(self) -> Lines<'a> {
         Lines {
             input: Box::new(Cursor::new(self.head).chain(self.rest)),
@@ -86,7 +85,7 @@ impl<'a> Incoming<'a> {
     }
 }
 
-/// The most that a packed file in memory unpacks to: as much as the page takes of a plain one.
+/// The maximum decompressed size of an in-memory file, in bytes. It equals the web page's limit for uncompressed files.
 const UNPACKED_MAX: u64 = 256_000_000;
 
 /// Refuses a decompression bomb before any of it is kept.
@@ -103,28 +102,27 @@ pub(super) fn check_unpacked(bytes: &[u8]) -> Result<(), ScenarioError> {
     }
 }
 
-/// Reads a scenario of any length, with some values replaced as by [`Scenario::parse_with`]. That takes memory of about 8 times
-/// the length, which is the caller's to bound.
+/// Reads a scenario of any length, and overrides some values as [`Scenario::parse_with`] does. Parsing needs about 8 times the file's size in memory, so the caller must limit the size.
 ///
 /// # Errors
-/// Whatever is wrong with it, at its place.
-pub fn open_long_scenario(bytes: &[u8], sets: &[(&str, &str)]) -> Result<Scenario, ScenarioError> {
-    Scenario::parse_long(&decode_text(bytes)?, sets)
+/// Returns an error, with its position, if the file is not a valid scenario.
+pub fn open_long_scenario(bytes: &[u8], overrides: &[(&str, &str)]) -> Result<Scenario, ScenarioError> {
+    Scenario::parse_long(&decode_text(bytes)?, overrides)
 }
 
-/// The same for all that a scenario file can say.
+/// Works like [`open_long_scenario`], but returns a `RunConfig`, which covers every key of a scenario file.
 #[doc(hidden)]
-pub fn open_long_config(bytes: &[u8], sets: &[(&str, &str)]) -> Result<RunConfig, ScenarioError> {
-    RunConfig::parse_long(&decode_text(bytes)?, sets)
+pub fn open_long_config(bytes: &[u8], overrides: &[(&str, &str)]) -> Result<RunConfig, ScenarioError> {
+    RunConfig::parse_long(&decode_text(bytes)?, overrides)
 }
 
-/// A text in UTF-8, a block of whole lines at a time.
+/// A reader that decodes its input to UTF-8, one block of whole lines at a time.
 pub(super) struct Lines<'a> {
     input: Box<dyn BufRead + 'a>,
     block: String,
-    /// How much of the block was read.
-    read: usize,
-    /// Lines before the block.
+    /// The number of bytes of `block` that have been consumed.
+    /*>>consumed*/ read: usize,
+    /// The number of lines before `block`.
     lines_before: u32,
 }
 
@@ -134,7 +132,7 @@ impl Lines<'_> {
         let mut bytes = Vec::with_capacity(BLOCK + 256);
         self.input.by_ref().take(BLOCK as u64).read_to_end(&mut bytes)?;
         if self.lines_before == 0 && bytes.contains(&0) {
-            // In UTF-16 a byte of a line's end may be half of a letter: seldom enough to be read at once.
+            // In UTF-16, a newline byte may be half of another character. Such files are rare, so read them in one piece.
             self.input.read_to_end(&mut bytes)?;
         } else if !bytes.is_empty() && !bytes.ends_with(b"\n") {
             let line = self.input.by_ref().take(TEXT_LIMIT as u64).read_until(b'\n', &mut bytes)?;
@@ -174,7 +172,7 @@ impl BufRead for Lines<'_> {
     }
 }
 
-/// What went wrong in reading, as errors of files are told.
+/// Converts an I/O error to a `ScenarioError`, or unwraps the one that it contains.
 pub(super) fn scenario_error(error: io::Error) -> ScenarioError {
     error.downcast::<ScenarioError>().unwrap_or_else(|error| ScenarioError::without_position(error.to_string()))
 }

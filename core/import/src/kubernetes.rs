@@ -1,23 +1,15 @@
 //! Kubernetes manifests and cluster dumps: workloads, their constraints and placements, and nodes.
 //!
-//! A file may have several documents, in block or flow style or as JSON, Lists, templates of OpenShift, and objects in
-//! maps or arrays. What is read:
+//! A file may have several documents, in block or flow style or as JSON, Lists, OpenShift templates, and objects in maps or arrays. The importer reads:
 //!
-//! - **Pods** and what makes them: Deployments, ReplicaSets, StatefulSets, DaemonSets, Jobs and CronJobs (once), and what
-//!   is like these of Argo, Knative, Kubeflow, OpenKruise, OpenShift and Volcano. Their requests with those of init
-//!   containers and sidecars, probes, restarts, priorities, tolerations, affinities and spreads have the meaning that
-//!   the kubelet, the scheduler and the controllers give them, with the same defaults. Pods of a node that is gone are
-//!   replaced after 50 s and 300 s more, those of StatefulSets and bare ones never.
-//! - **Rules**: PriorityClasses, RuntimeClasses, LimitRanges, ResourceQuotas, PodDisruptionBudgets, and of autoscalers the
-//!   fewest and most pods.
-//! - **Nodes**, with the labels that a kubelet sets. Without any, machines are made up on which each pod finds a place.
+//! - **Pods** and their controllers: Deployments, ReplicaSets, StatefulSets, DaemonSets, Jobs, CronJobs (run once), and their equivalents in Argo, Knative, Kubeflow, OpenKruise, OpenShift and Volcano. Requests (including init containers and sidecars), probes, restarts, priorities, tolerations, affinities and spread constraints have the same meaning and defaults as in the kubelet, the scheduler and the controllers. The pods of a lost node are replaced after 50 s plus 300 s, except StatefulSet pods and bare pods, which are never replaced.
+//! - **Rules**: PriorityClasses, RuntimeClasses, LimitRanges, ResourceQuotas, PodDisruptionBudgets, and the minimum and maximum replicas of autoscalers.
+//! - **Nodes**, with the labels that a kubelet sets. If there are none, machines are generated on which every pod can be scheduled.
 //! - **A live cluster**: an owner and its dependents are one service, and pods stay on their nodes (`live`).
 //!
-//! Other kinds are listed and not used. Memory and disk are counted in mebibytes. What a manifest does not say and a
-//! simulation needs is assumed, which the summary reports. Unrendered templates are refused (`source`).
+//! Other kinds are listed as unused. Memory and disk are counted in mebibytes. Values that a simulation needs and a manifest lacks are assumed, and reported in the summary. Unrendered templates are rejected (`source`).
 //!
-//! The public modules read pods and nodes into the scheduler's types and admit the pods, both for a run and for the
-//! questions of `cluster`. The others turn the result into a scenario, with a note for each loss.
+//! The public modules parse pods and nodes into the scheduler's types and apply admission control, both for simulations and for the queries of the `cluster` crate. The private modules convert the result to a scenario, with a note for everything that is lost.
 
 pub mod object;
 pub mod source;
@@ -56,16 +48,16 @@ use switchyard_base::order::Gather as _;
 use switchyard_base::yaml::{self, Node, ReadError, Value};
 use switchyard_scenario::{Detect, NodeSpec, Policies, Scenario, ScenarioError, ServiceSpec};
 
-/// The label of a namespace with its own name. Pods get it when a file has several, so that selectors tell them apart.
+/// The label that holds a namespace's name. If a file has several namespaces, pods get this label too, so that selectors can distinguish them.
 const NAMESPACE_LABEL: &str = "kubernetes.io/metadata.name";
-/// How many pods a node takes that does not say it.
+/// The default maximum number of pods on a node.
 const DEFAULT_POD_CAPACITY: u32 = 110;
-/// The most entries that a scenario takes in a list of labels, values or images.
+/// The maximum length of a list of labels, values or images in a scenario.
 const ENTRIES_MAX: usize = 200;
-/// How long a run is, at least: a node that is lost early on has its pods replaced in it.
+/// The minimum length of a run. It is long enough to replace the pods of a node that is lost early.
 const RUN_LENGTH_MIN: Duration = Duration::from_secs(600);
 
-/// What readers of objects know of the file, and what they leave out of it.
+/// The state shared by the object parsers: facts about the whole file, and notes on ignored input.
 #[derive(Default)]
 struct Context {
     ignored: Ignored,
@@ -73,18 +65,18 @@ struct Context {
     nodes: BTreeMap<String, kube::Node>,
     /// The namespaces that have pods, with their labels.
     namespaces: BTreeMap<String, Labels>,
-    /// The namespace of the object that is read.
+    /// The namespace of the object being parsed.
     namespace: String,
 }
 
 impl Context {
-    /// Notes an error in a field or an object that a run can do without.
+    /// Records `error` as a note, for a field or object that the simulation does not need.
     fn leave_out(&mut self, error: ReadError) -> Result<(), ReadError> {
         self.ignored.add(format!("left out, as it cannot be read: {}", ScenarioError::from(error)));
         Ok(())
     }
 
-    /// The label by which a scenario tells the node of this name.
+    /// Returns the hostname label that identifies the node `name` in a scenario.
     fn hostname(&self, name: &str) -> String {
         self.nodes.get(name).and_then(|node| node.labels.get(HOSTNAME)).map_or(name, String::as_str).to_owned()
     }
@@ -97,9 +89,9 @@ struct NamespacedService {
 }
 
 pub(super) fn read_file(name: &str, text: &str) -> Result<Imported, ScenarioError> {
-    // Errors are told of the whole text.
-    if let Some(brief) = prune::prune(text)
-        && let Ok(documents) = yaml::documents(&brief)
+    // Try the pruned text first. If that fails, parse the full text so that errors refer to the original.
+    if let Some(pruned) = prune::prune(text)
+        && let Ok(documents) = yaml::documents(&pruned)
         && let Ok(imported) = read_documents(name, documents)
     {
         return Ok(imported);
@@ -119,11 +111,11 @@ fn read_documents(name: &str, mut documents: Vec<Node>) -> Result<Imported, Read
     let mut rest = Vec::new();
     let mut cx = Context::default();
     for object in objects {
-        let taken = match object.kind.as_str() {
+        let is_handled = match object.kind.as_str() {
             "Node" => node::node(&object, &mut cx).map(|node| nodes.push(node)).map(|()| true),
             _ => rules.try_add(&object, &mut cx),
         };
-        if !taken.map_err(|error| object.locate(error))? {
+        if !is_handled.map_err(|error| object.locate(error))? {
             rest.push(object);
         }
     }
@@ -133,89 +125,89 @@ fn read_documents(name: &str, mut documents: Vec<Node>) -> Result<Imported, Read
         return Err(no_workload_error(&rest));
     }
     rules.apply(&mut services, &mut cx);
-    let mut all = Vec::new();
+    let mut specs = Vec::new();
     let mut names = BTreeSet::new();
     for NamespacedService { mut converted, key } in services {
-        let rest = creation::split_unplaced(&mut converted, &mut cx);
-        for service in [converted.service].into_iter().chain(rest) {
-            all.push(ServiceSpec { name: unique_name(&service.name, &key, &mut names), ..service });
+        let unplaced = creation::split_unplaced(&mut converted, &mut cx);
+        for service in [converted.service].into_iter().chain(unplaced) {
+            specs.push(ServiceSpec { name: unique_name(&service.name, &key, &mut names), ..service });
         }
     }
-    Ok(finish(name, all, nodes, cx.ignored))
+    Ok(finish(name, specs, nodes, cx.ignored))
 }
 
-/// What is there to run.
+/// Converts the workloads among `objects` to services.
 fn read_workloads(objects: &[Object], cx: &mut Context) -> Result<Vec<NamespacedService>, ReadError> {
     let cluster = live::group_by_owner(objects)?;
     let mut namespaces = BTreeSet::new();
     for (object, _) in cluster.roots.iter().filter(|(object, _)| live::makes_pods(object)) {
         namespaces.insert(object.namespace().map_err(|error| object.locate(error))?);
     }
-    namespaces.extend(cluster.orphans.keys().map(|maker| maker.namespace.clone()));
+    namespaces.extend(cluster.orphans.keys().map(|owner| owner.namespace.clone()));
     cx.namespaces = label_namespaces(namespaces, objects);
     if cluster.finished > 0 {
         cx.ignored.add(format!("pods and jobs that have finished hold no room: {}", cluster.finished));
     }
     let mut services = Vec::new();
-    let mut others = BTreeSet::new();
+    let mut unused_kinds = BTreeSet::new();
     let mut bare = Vec::new();
     for (object, pods) in &cluster.roots {
-        let mut read_one = || {
+        let mut read_object = || {
             cx.namespace = object.namespace()?;
-            let Some(all) = workload::workload(object, cx)? else {
-                others.extend((object.kind != "Namespace" || cx.nodes.is_empty()).then(|| short(&object.kind)));
+            let Some(workloads) = workload::workload(object, cx)? else {
+                unused_kinds.extend((object.kind != "Namespace" || cx.nodes.is_empty()).then(|| short(&object.kind)));
                 return Ok(());
             };
             if object.kind == "Pod" {
                 bare.push(object.name()?);
             }
-            for mut converted in all {
+            for mut converted in workloads {
                 source::check_rendered(&converted.service, object.node.mark)?;
                 live::place_existing_pods(&mut converted, object, pods, cx)?;
                 services.push(NamespacedService { converted, key: object.key()? });
             }
             Ok(())
         };
-        read_one().map_err(|error| object.locate(error))?;
+        read_object().map_err(|error| object.locate(error))?;
     }
-    note_unused_and_bare(others, &bare, &mut cx.ignored);
-    for (maker, pods) in cluster.orphans {
-        cx.namespace.clone_from(&maker.namespace);
-        for converted in live::orphan_services(&maker, pods, cx)? {
-            services.push(NamespacedService { converted, key: maker.clone() });
+    note_unused_and_bare(unused_kinds, &bare, &mut cx.ignored);
+    for (owner, pods) in cluster.orphans {
+        cx.namespace.clone_from(&owner.namespace);
+        for converted in live::orphan_services(&owner, pods, cx)? {
+            services.push(NamespacedService { converted, key: owner.clone() });
         }
     }
     Ok(services)
 }
 
-/// Namespaces with the labels of their objects, and the label of their name.
+/// Returns the labels of each namespace in `names`: those of its Namespace object, plus `NAMESPACE_LABEL`.
 fn label_namespaces(names: BTreeSet<String>, objects: &[Object]) -> BTreeMap<String, Labels> {
     let labelled = |object: &Object| Some((object.name().ok()?, value::own_labels(object.node).ok()?));
-    let mut stated: BTreeMap<_, _> = objects.iter().filter(|it| it.kind == "Namespace").filter_map(labelled).gather();
+    let mut declared: BTreeMap<_, _> = objects.iter().filter(|object| object.kind == "Namespace").filter_map(labelled).gather();
     let with_labels = |name: String| {
-        let mut labels = stated.remove(&name).unwrap_or_default();
+        let mut labels = declared.remove(&name).unwrap_or_default();
         labels.insert(NAMESPACE_LABEL.to_owned(), name.clone());
         (name, labels)
     };
     names.into_iter().map(with_labels).gather()
 }
 
-/// Kinds that make no pods, and pods without a controller.
-fn note_unused_and_bare(others: BTreeSet<String>, bare: &[String], ignored: &mut Ignored) {
+/// Adds notes about the kinds that create no pods, and about bare pods, which have no controller.
+fn note_unused_and_bare(unused_kinds: BTreeSet<String>, bare: &[String], ignored: &mut Ignored) {
     const SHOWN_MAX: usize = 8;
-    if !others.is_empty() {
-        let kinds = if others.len() == 1 { "kind" } else { "kinds" };
-        ignored.add(format!("not used: the {kinds} {}", others.into_iter().collect::<Vec<_>>().join(", ")));
+    if !unused_kinds.is_empty() {
+        let kinds = if unused_kinds.len() == 1 { "kind" } else { "kinds" };
+        ignored.add(format!("not used: the {kinds} {}", unused_kinds.into_iter().collect::<Vec<_>>().join(", ")));
     }
     if !bare.is_empty() {
         let names: Vec<_> = bare.iter().take(SHOWN_MAX).map(|name| short(name)).collect();
-        let more = if bare.len() > SHOWN_MAX { ", ..." } else { "" };
+        let ellipsis = if bare.len() > SHOWN_MAX { ", ..." } else { "" };
         let names = names.join(", ");
-        ignored.add(format!("bare pods, which are not replaced when their nodes are lost: {names}{more}"));
+        ignored.add(format!("bare pods, which are not replaced when their nodes are lost: {names}{ellipsis}"));
     }
 }
 
-/// Why there is nothing to run.
+/// Builds the error for a file that has no workload to run.
 fn no_workload_error(objects: &[Object]) -> ReadError {
     if let Some(object) = objects.iter().find(|object| source::explain_object(object).is_some()) {
         return ReadError::at(object.node.mark, source::explain_object(object).unwrap_or_default());
@@ -234,36 +226,36 @@ fn no_workload_error(objects: &[Object]) -> ReadError {
     ))
 }
 
-/// Names are one service's only: `web`, `web (staging)`, `web (2)`, ...
+/// Returns a service name that is not yet `taken`, and reserves it: `web`, `web (staging)`, `web (2)`, ...
 fn unique_name(name: &str, key: &Key, taken: &mut BTreeSet<String>) -> String {
     let mut names = std::iter::once(name.to_owned())
         .chain((key.namespace != "default").then(|| format!("{name} ({})", key.namespace)))
-        .chain((2..).map(|times| format!("{name} ({times})")));
+        .chain((2..).map(|number| format!("{name} ({number})")));
     names.find(|name| taken.insert(name.clone())).expect("numbers do not end")
 }
 
 fn finish(name: &str, mut services: Vec<ServiceSpec>, mut nodes: Vec<NodeSpec>, mut ignored: Ignored) -> Imported {
-    let mut words = assumed::ASSUMPTIONS_NOTE.to_owned();
+    let mut assumptions = assumed::ASSUMPTIONS_NOTE.to_owned();
     if nodes.is_empty() {
-        let are_known = services.iter().any(|service| !service.placed_on.is_empty());
-        if !are_known {
+        let has_bound_pods = services.iter().any(|service| !service.placed_on.is_empty());
+        if !has_bound_pods {
             drop_absent_affinity(&mut services, &mut ignored);
         }
         nodes = assumed::nodes(&services, assumed::HOST_CAPACITY);
         let count: u32 = nodes.iter().map(|node| u32::from(node.count)).sum();
-        words.push_str(&if are_known {
+        assumptions.push_str(&if has_bound_pods {
             format!("; the file has no nodes, so they are the {count} on which its pods are")
         } else {
             format!("; the file has no nodes, so there are {count}")
         });
-        assumed::assumptions_note(&nodes).into_iter().for_each(|word| ignored.add(word));
+        assumed::assumptions_note(&nodes).into_iter().for_each(|note| ignored.add(note));
         for node in &mut nodes {
             assumed::label_as_kubelet(&mut node.labels);
             node.containers = Some(DEFAULT_POD_CAPACITY);
         }
     }
     let count = switchyard_text::count(services.len(), "workload");
-    let summary = format!("{count} of a Kubernetes manifest. What it does not say is assumed: {words}.");
+    let summary = format!("{count} of a Kubernetes manifest. What it does not say is assumed: {assumptions}.");
     let assumed = assumed::scenario(services);
     let scenario = Scenario {
         title: name.to_owned(),
@@ -271,7 +263,7 @@ fn finish(name: &str, mut services: Vec<ServiceSpec>, mut nodes: Vec<NodeSpec>, 
         nodes,
         until: assumed.until.max(Some(Time(RUN_LENGTH_MIN.0))),
         policies: Policies {
-            // A kubelet reports every 10 s, and its node is given up after 50 s.
+            // A kubelet reports every 10 s, and its node counts as lost after 50 s.
             detect: Some(Detect { heartbeat: Duration::from_secs(10), timeout: Duration::from_secs(50) }),
             ..assumed.policies
         },
@@ -280,13 +272,13 @@ fn finish(name: &str, mut services: Vec<ServiceSpec>, mut nodes: Vec<NodeSpec>, 
     Imported { scenario, ignored: ignored.sentences() }
 }
 
-/// Pods that have to be near others which are not in the file would wait for ever: they may be anywhere.
+/// Removes required affinities to pods that are not in the file, which would otherwise keep a pod pending forever.
 fn drop_absent_affinity(services: &mut [ServiceSpec], ignored: &mut Ignored) {
     let labels: Vec<_> = services.iter().map(|service| service.labels.clone()).collect();
     for service in services {
         let required = &mut service.affinity.pod.required;
         let before = required.len();
-        required.retain(|term| labels.iter().any(|labels| term.labels.iter().all(|it| it.holds(labels))));
+        required.retain(|term| labels.iter().any(|labels| term.labels.iter().all(|expression| expression.holds(labels))));
         if required.len() < before {
             ignored
                 .add(format!("{} has an affinity to pods that are not in the file: it may run anywhere", service.name));

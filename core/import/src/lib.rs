@@ -1,11 +1,8 @@
-//! Files of other formats, read into scenarios.
+//! Imports files of other formats as scenarios.
 //!
-//! Each format is one file here: text in, [`Imported`] out, with a note on each thing that the scenario cannot
-//! express. [`open`] looks at a file's name and content and takes scenarios too, so that every entry point
-//! (command line, file picker, drag and drop) opens the same files.
+//! Each format has one module that turns text into an [`Imported`], with a note for everything that the scenario cannot express. [`open`] detects the format from a file's name and content and also accepts scenarios, so that every entry point (command line, file picker, drag and drop) opens the same files.
 //!
-//! It must not know the world.
-//! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
+//! This crate must not depend on the simulator in the `world` crate. Programs use it through the `switchyard` crate, which documents the overall structure; on its own it promises no compatibility.
 
 mod assumed;
 mod compose;
@@ -37,19 +34,19 @@ pub use foreign::ForeignFile;
 pub use incoming::{Incoming, open_long_config, open_long_scenario};
 pub use multi_file::open_several;
 
-// The released name.
+// `Beside` is the name of `FileLoader` in earlier releases.
 pub use self::FileLoader as Beside;
 
-/// What was read from a file.
+/// The result of importing a file.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Imported {
     /// The scenario, ready to run.
     pub scenario: Scenario,
-    /// What of the file is not in the scenario: one sentence each, and in the scenario's notes too.
+    /// Notes on the parts of the file that the scenario omits, one sentence each. They are also in the scenario's notes.
     pub ignored: Vec<String>,
 }
 
-/// The same with the keys that [`Scenario`] has no field for.
+/// An import result like [`Imported`] that also holds the keys for which [`Scenario`] has no field.
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 pub struct Contents {
@@ -64,7 +61,7 @@ impl From<Imported> for Contents {
 }
 
 impl Contents {
-    /// As the released type, with a note on what that has no room for.
+    /// Converts to the released [`Imported`] type, with a note if that drops I/O bursts.
     fn into_imported(self) -> Imported {
         let Self { config: RunConfig { mut scenario, additions, .. }, mut ignored } = self;
         for notes in [&mut ignored, &mut scenario.notes] {
@@ -95,7 +92,7 @@ pub enum Format {
     Dependencies,
 }
 
-/// The formats with their names on the command line and their files' usual endings.
+/// The formats, each with its command-line name and common file extensions.
 pub const FORMATS: &[(&str, Format, &[&str])] = &[
     ("scenario", Format::Scenario, &["yaml", "yml", "json"]),
     ("swf", Format::Swf, &["swf"]),
@@ -106,26 +103,26 @@ pub const FORMATS: &[(&str, Format, &[&str])] = &[
     ("dot", Format::Dot, &["dot", "gv"]),
 ];
 
-/// Gives the bytes of another file, by its path from the folder of the file that is read; `None` where there is none.
+/// A callback that loads another file by its path relative to the imported file's directory. It returns `None` if the file does not exist.
 pub type FileLoader<'a> = &'a dyn Fn(&str) -> Option<Vec<u8>>;
 
-/// Reads a file of any known format: by the ending of its name, or else by what stands in it.
+/// Imports a file in any supported format, detected from its extension or else from its content.
 ///
 /// # Errors
-/// Whatever is wrong with the file, at its place; or, for a file that is of none of these formats, what it looks like.
+/// Returns an error if the file is invalid, with the position of the problem. For an unsupported format, the error describes what the file appears to be.
 pub fn open(name: &str, bytes: &[u8]) -> Result<Imported, ScenarioError> {
     open_beside(None, name, bytes, &|_| None)
 }
 
-/// The same for a file that may name others, as Compose files do; its format is told when none is given.
+/// Imports a file that may refer to other files, as Compose files do, and loads those through `loader`. Detects the format if `format` is `None`.
 ///
 /// # Errors
-/// As for [`open`].
+/// Returns an error if the file is invalid or unsupported, as [`open`] does.
 pub fn open_beside(
     format: Option<Format>,
     name: &str,
     bytes: &[u8],
-    beside: FileLoader,
+    loader: FileLoader,
 ) -> Result<Imported, ScenarioError> {
     ForeignFile::refuse(bytes).map_err(|kind| ScenarioError::without_position(kind.to_string()))?;
     let incoming = Incoming::new(bytes).map_err(incoming::scenario_error)?;
@@ -141,24 +138,24 @@ pub fn open_beside(
              manifest, a WfCommons workflow or a DOT graph",
         )
     })?;
-    read(format, name, &text, beside)
+    read(format, name, &text, loader)
 }
 
-/// Reads a log as it comes, however long it is. Its format is what [`Incoming::log`] says.
+/// Imports a workload log of any length from a stream. `format` is the result of [`Incoming::log`].
 ///
 /// # Errors
-/// As for [`open`].
+/// Returns an error if the file is invalid or unsupported, as [`open`] does.
 pub fn open_log(format: Format, name: &str, incoming: Incoming) -> Result<Imported, ScenarioError> {
     Ok(open_rows(format, name, incoming, &ColumnMap::default())?.into_imported())
 }
 
-/// The same, where `map` says which heading of a table is which column, and the error names a missing one.
+/// Imports a log like [`open_log`], using `map` to assign table headings to columns. The error identifies a missing column.
 #[doc(hidden)]
 pub fn open_rows(format: Format, name: &str, incoming: Incoming, map: &ColumnMap) -> Result<Contents, TableError> {
     if format != Format::Csv {
         return Ok(finish(format, "", swf::read(title(name), &mut incoming.lines())?)?.into());
     }
-    // How its numbers are written is told by the whole table.
+    // Detecting the number format needs the whole table.
     let bytes = incoming.bytes(usize::MAX).map_err(incoming::scenario_error)?;
     let Contents { config: RunConfig { scenario, additions, .. }, ignored } =
         csv::read(title(name), &decode_text(&bytes)?, map)?;
@@ -167,14 +164,14 @@ pub fn open_rows(format: Format, name: &str, incoming: Incoming, map: &ColumnMap
     Ok(Contents { config: RunConfig::new(scenario, additions), ignored })
 }
 
-/// The same for a table in memory.
+/// Imports a table from memory, using `map` to assign headings to columns.
 #[doc(hidden)]
 pub fn open_mapped(name: &str, bytes: &[u8], map: &ColumnMap) -> Result<Contents, ScenarioError> {
     incoming::check_unpacked(bytes)?;
     Ok(open_rows(Format::Csv, name, Incoming::new(bytes).map_err(incoming::scenario_error)?, map)?)
 }
 
-/// The format of a file: by the ending of its name, or else by what stands in it.
+/// Detects the format of a file from its extension, or else from its content.
 pub fn format_of(name: &str, text: &str) -> Option<Format> {
     match format_by_extension(name).or_else(|| format_by_content(text)) {
         Some(Format::Scenario) => Some(format_by_keys(text)),
@@ -182,13 +179,13 @@ pub fn format_of(name: &str, text: &str) -> Option<Format> {
     }
 }
 
-/// Which of the formats in YAML or JSON a text is of, by the keys that it begins with.
+/// Distinguishes the YAML and JSON formats by their top-level keys.
 fn format_by_keys(text: &str) -> Format {
     if kubernetes::starts_as_manifest(text) {
         return Format::Kubernetes;
     }
     let keys = yaml::top_keys(text);
-    let has = |key: &str| keys.iter().any(|known| known == key);
+    let has = |key: &str| keys.iter().any(|candidate| candidate == key);
     if has("kind") || has("apiVersion") {
         Format::Kubernetes
     } else if has("workflow") {
@@ -205,12 +202,12 @@ fn format_by_keys(text: &str) -> Format {
 /// Reads a file of a known format.
 ///
 /// # Errors
-/// Whatever is wrong with the file, at its place.
+/// Returns an error if the file is invalid, with the position of the problem.
 pub fn open_as(format: Format, name: &str, bytes: &[u8]) -> Result<Imported, ScenarioError> {
     open_beside(Some(format), name, bytes, &|_| None)
 }
 
-fn read(format: Format, name: &str, text: &str, beside: FileLoader) -> Result<Imported, ScenarioError> {
+fn read(format: Format, name: &str, text: &str, loader: FileLoader) -> Result<Imported, ScenarioError> {
     let title = title(name);
     let in_yaml = matches!(format, Format::Compose | Format::Kubernetes | Format::Wfcommons);
     let text = &*if in_yaml { repair_yaml(text) } else { Cow::Borrowed(text) };
@@ -218,7 +215,7 @@ fn read(format: Format, name: &str, text: &str, beside: FileLoader) -> Result<Im
         Format::Scenario => return Scenario::parse(text).map(|scenario| Imported { scenario, ignored: Vec::new() }),
         Format::Swf => swf::read(title, &mut text.as_bytes())?,
         Format::Csv => csv::read(title, text, &ColumnMap::default())?.into_imported(),
-        Format::Compose => compose::read_file(title, text, beside)?,
+        Format::Compose => compose::read_file(title, text, loader)?,
         Format::Kubernetes => kubernetes::read_file(title, text)?,
         Format::Wfcommons => wfcommons::read_file(title, text)?,
         Format::Dot => dot::read_file(title, text, None)?,
@@ -238,40 +235,39 @@ fn finish(format: Format, text: &str, imported: Imported) -> Result<Imported, Sc
     Ok(Imported { scenario, ignored })
 }
 
-/// The text of a file that is not too long and not binary, in the encodings that programs save text in: UTF-8, UTF-16 and
-/// Windows-1252.
+/// Decodes a text file in UTF-8, UTF-16 or Windows-1252.
 ///
 /// # Errors
-/// What the bytes look like instead.
+/// Returns an error if the file is too long, binary or in another encoding. The message describes what the file appears to be.
 pub fn text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
     if bytes.len() > TEXT_LIMIT {
-        let has = bytes.len().div_ceil(1_000_000);
-        let takes = TEXT_LIMIT / 1_000_000;
-        return Err(ScenarioError::without_position(format!("the file has {has} MB: expected at most {takes} MB")));
+        let size_mb = bytes.len().div_ceil(1_000_000);
+        let limit_mb = TEXT_LIMIT / 1_000_000;
+        return Err(ScenarioError::without_position(format!("the file has {size_mb} MB: expected at most {limit_mb} MB")));
     }
     decode_text(bytes)
 }
 
-/// The text of a file, or of some whole lines of it.
+/// Decodes a file, or a block of whole lines from it, without a size limit.
 #[doc(hidden)]
 pub fn decode_text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
-    if let Some(what) = binary_file_hint(bytes) {
-        return Err(ScenarioError::without_position(format!("the file is {what}")));
+    if let Some(hint) = binary_file_hint(bytes) {
+        return Err(ScenarioError::without_position(format!("the file is {hint}")));
     }
-    // DOS ended its texts with this character.
+    // Remove the DOS end-of-file character.
     let bytes = bytes.strip_suffix(b"\x1a").unwrap_or(bytes);
     let Some(text) = encoding::decode(bytes) else {
         return Err(ScenarioError::without_position(
             "expected UTF-8, found another encoding or binary data: save the file as UTF-8",
         ));
     };
-    let control = |byte: u8| byte < 0x20 && !matches!(byte, b'\t' | b'\n' | b'\r' | b'\x0c') || byte == 0x7f;
-    match text.bytes().position(control) {
-        Some(place) => {
-            let byte = text.as_bytes()[place];
+    let is_control = |byte: u8| byte < 0x20 && !matches!(byte, b'\t' | b'\n' | b'\r' | b'\x0c') || byte == 0x7f;
+    match text.bytes().position(is_control) {
+        Some(offset) => {
+            let byte = text.as_bytes()[offset];
             let message =
                 format!("a text was expected, and the byte here is 0x{byte:02x}: this looks like binary data");
-            let (line, column) = line_and_column(&text[..place]);
+            let (line, column) = line_and_column(&text[..offset]);
             Err(ScenarioError { line, column, ..ScenarioError::without_position(message) })
         }
         None if text.trim_start().starts_with("```") => Ok(Cow::Owned(strip_fence(&text).into_owned())),
@@ -279,7 +275,7 @@ pub fn decode_text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
     }
 }
 
-/// What a file is that people take for a text, and what to do with it.
+/// Recognises binary formats that users mistake for text, and returns a description with advice.
 fn binary_file_hint(bytes: &[u8]) -> Option<&'static str> {
     let head = &bytes[..bytes.len().min(4_000)];
     let has = |name: &[u8]| head.windows(name.len()).any(|part| part == name);
@@ -292,10 +288,10 @@ fn binary_file_hint(bytes: &[u8]) -> Option<&'static str> {
     if head.starts_with(b"PK") && (has(b"xl/") || has(b"opendocument.spreadsheet")) {
         return Some("a spreadsheet: save it as CSV");
     }
-    SIGNATURES.iter().find(|(magic, _)| head.starts_with(magic)).map(|(_, what)| *what)
+    SIGNATURES.iter().find(|(magic, _)| head.starts_with(magic)).map(|(_, hint)| *hint)
 }
 
-/// The line and the column of what follows `before`.
+/// Returns the 1-based line and column of the position just after `before`.
 fn line_and_column(before: &str) -> (u32, u32) {
     let line = before.rsplit('\n').next().unwrap_or_default();
     (before.matches('\n').count() as u32 + 1, line.chars().count() as u32 + 1)
@@ -304,8 +300,8 @@ fn line_and_column(before: &str) -> (u32, u32) {
 fn format_by_extension(name: &str) -> Option<Format> {
     let name = name.to_ascii_lowercase();
     let name = name.strip_suffix(".gz").unwrap_or(&name);
-    let ends = |ending: &&str| name.strip_suffix(*ending).is_some_and(|rest| rest.ends_with('.'));
-    FORMATS.iter().find(|(.., endings)| endings.iter().any(ends)).map(|(_, format, _)| *format)
+    let has_extension = |extension: &&str| name.strip_suffix(*extension).is_some_and(|rest| rest.ends_with('.'));
+    FORMATS.iter().find(|(.., extensions)| extensions.iter().any(has_extension)).map(|(_, format, _)| *format)
 }
 
 fn format_by_content(text: &str) -> Option<Format> {
@@ -317,7 +313,7 @@ fn format_by_content(text: &str) -> Option<Format> {
     if ["digraph", "strict", "graph"].contains(&word) || first.starts_with("//") || first.starts_with("/*") {
         return Some(Format::Dot);
     }
-    // Before scenarios: a title above a table may have a colon.
+    // Check for tables before scenarios, because a title above a table may contain a colon.
     if table::is_table(text, false) || table::resembles_table(text) {
         return Some(Format::Csv);
     }

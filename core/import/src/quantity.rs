@@ -5,10 +5,10 @@ use super::tree::unexpected;
 use switchyard_base::hint::short;
 use switchyard_base::yaml::{Node, ReadError, Value};
 
-/// Bytes in the unit of memory and disk of imported scenarios: mebibytes.
+/// The number of bytes in a mebibyte, the unit of memory and disk in imported scenarios.
 pub(super) const MEBIBYTE: f64 = 1_048_576.0;
 
-/// Suffixes of Kubernetes with what they multiply by.
+/// The suffixes of Kubernetes quantities, with their multipliers.
 const SUFFIXES: [(&str, f64); 16] = [
     ("n", 1e-9),
     ("u", 1e-6),
@@ -28,7 +28,7 @@ const SUFFIXES: [(&str, f64); 16] = [
     ("Ei", 1_152_921_504_606_846_976.0),
 ];
 
-/// A quantity of Kubernetes, from 0 up.
+/// Parses a non-negative Kubernetes quantity.
 pub fn quantity(node: &Node) -> Result<f64, ReadError> {
     let value = match &node.value {
         Value::Unsigned(value) => *value as f64,
@@ -50,32 +50,32 @@ fn format_value(node: &Node) -> String {
     super::tree::text(node).map_or_else(|_| "it".to_owned(), |text| short(&text))
 }
 
-/// `<sign><digits>[.<digits>]<suffix>`, where the suffix is a letter or two, or an exponent.
+/// Parses `<sign><digits>[.<digits>]<suffix>`, where the suffix is one or two letters, or an exponent.
 fn parse(text: &str) -> Result<f64, String> {
-    let wrong = |why: String| format!("{:?} is not a quantity: {why}", short(text));
+    let invalid = |reason: String| format!("{:?} is not a quantity: {reason}", short(text));
     let end = text.find(|c: char| !c.is_ascii_digit() && !"+-.".contains(c)).unwrap_or(text.len());
     let (number, suffix) = text.split_at(end);
     let parsed: f64 =
-        number.parse().map_err(|_| wrong("expected a number such as 0.5, and a suffix such as m or Gi".to_owned()))?;
-    if let Some((_, factor)) = SUFFIXES.iter().find(|(known, _)| *known == suffix) {
+        number.parse().map_err(|_| invalid("expected a number such as 0.5, and a suffix such as m or Gi".to_owned()))?;
+    if let Some((_, factor)) = SUFFIXES.iter().find(|(candidate, _)| *candidate == suffix) {
         return Ok(parsed * factor);
     }
     let exponent = suffix.strip_prefix(['e', 'E']).and_then(|digits| digits.parse::<i32>().ok());
     match exponent {
-        // The whole text is a number that the language knows how to read, to the last bit.
-        Some(-300..=300) => text.parse().map_err(|_| wrong("expected a number".to_owned())),
+        // Parse the whole text as a float, which avoids a rounding error from multiplying.
+        Some(-300..=300) => text.parse().map_err(|_| invalid("expected a number".to_owned())),
         _ => {
-            let known: Vec<_> = SUFFIXES.iter().map(|(known, _)| *known).filter(|known| !known.is_empty()).collect();
-            Err(wrong(format!(
+            let suffixes: Vec<_> = SUFFIXES.iter().map(|(name, _)| *name).filter(|name| !name.is_empty()).collect();
+            Err(invalid(format!(
                 "there is no suffix {:?}: expected one of {}, or an exponent such as e3",
                 short(suffix),
-                known.join(", ")
+                suffixes.join(", ")
             )))
         }
     }
 }
 
-/// An amount of memory of Compose in mebibytes: a number of bytes, or one with b, k, kb, m, mb, g, gb, t, tb.
+/// Parses a Compose memory size into mebibytes. It is a number of bytes, optionally with a unit such as b, k, kb, m, mb, g, gb, t or tb.
 pub(super) fn parse_memory(node: &Node) -> Result<f64, ReadError> {
     const EXPECTED: &str = "an amount of memory such as 512m or 1gb";
     let text = match &node.value {
@@ -132,8 +132,8 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_quantity_is_refused() {
-        for (text, part) in [
+    fn invalid_quantities_are_rejected() {
+        for (text, expected) in [
             ("100x", "there is no suffix \"x\""),
             ("1GB", "there is no suffix \"GB\""),
             ("1gi", "there is no suffix \"gi\""),
@@ -147,7 +147,7 @@ mod tests {
             (".nan", "NaN where a quantity"),
         ] {
             let found = read(text).expect_err(text);
-            assert!(found.contains(part), "{text}: {found}");
+            assert!(found.contains(expected), "{text}: {found}");
         }
     }
 

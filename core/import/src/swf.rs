@@ -1,17 +1,10 @@
 //! Standard Workload Format 2.2: the logs of the Parallel Workloads Archive.
 //!
-//! One job a line, 18 numbers, -1 for unknown; before them a header of comments, `; Key: value`. A job becomes a task:
-//! submit time is its arrival, run time its work, the processors it was given (or, when unknown, the ones it asked
-//! for) what it holds; its user is the tenant. Classes are the queues when the log has 2 to 8 of them,
-//! by the names in the header; else the jobs' sizes, so that there are always few and each means something. The
-//! machine becomes one node with as many processors as the header says, and jobs wait in one central queue. The time
-//! that a job asked for is its estimate, and where a log has any, size-based policies use these.
+//! A log has a header of comments (`; Key: value`), then one job per line as 18 numbers, with -1 for unknown. Each job becomes a task. The submit time is its arrival, the run time its work, the allocated (or else requested) processors its CPU demand, and the user its tenant. If the log has 2 to 8 queues, they become the classes, named as in the header. Otherwise jobs are classed by size, so that the classes are always few and meaningful. The machine becomes one node with the header's number of processors, and jobs wait in one central queue. A job's requested time is its estimate; if the log has any, size-based policies use them.
 //!
-//! Jobs that never started hold nothing up: they are left out. So are the parts of a job that was swapped out, which a
-//! summary line covers; where there is no such line, the parts together are the job.
+//! Jobs that never started delay no others and are omitted. The partial executions of a swapped-out job are omitted if the job has a summary line, and otherwise merged into one job.
 //!
-//! Left out: the order between jobs, and what the log says of waits,
-//! which the simulation is there to find out.
+//! Dependencies between jobs are ignored, and so are the logged wait times, which the simulation computes itself.
 
 mod job;
 
@@ -25,8 +18,10 @@ use switchyard_base::order::Gather as _;
 use switchyard_base::policy::Policy;
 use switchyard_scenario::{Binding, NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec, VERSION};
 
-/// The most lines of comments that are kept.
+/// The maximum number of comment lines that are kept.
 const HEADER_LINES_MAX: usize = 1_000;
+/// The maximum memory of the generated node, in megabytes.
+const MEMORY_MAX: f64 = 4_000_000.0;
 
 pub(super) fn read(name: &str, lines: &mut dyn BufRead) -> Result<Imported, ScenarioError> {
     let mut header = Vec::new();
@@ -51,8 +46,8 @@ pub(super) fn read(name: &str, lines: &mut dyn BufRead) -> Result<Imported, Scen
     let mut ignored = Vec::new();
     let mut jobs = usable(jobs, &mut ignored);
     if jobs.is_empty() {
-        let why = "none of them started, or their submit and run times are unknown";
-        return Err(ScenarioError::without_position(format!("no job of this file can be run: {why}")));
+        let reason = "none of them started, or their submit and run times are unknown";
+        return Err(ScenarioError::without_position(format!("no job of this file can be run: {reason}")));
     }
     // The format counts from the start of the log, but converters often leave Unix times.
     let first = jobs.iter().filter_map(|job| job.submit_time).min().unwrap_or_default();
@@ -63,17 +58,17 @@ pub(super) fn read(name: &str, lines: &mut dyn BufRead) -> Result<Imported, Scen
     Ok(Imported { scenario: scenario(name, header, jobs, &mut ignored), ignored })
 }
 
-/// The jobs that can be run; the others are counted.
+/// Returns the jobs that can be simulated, and adds notes that count the others.
 fn usable(mut jobs: Vec<Job>, ignored: &mut Vec<String>) -> Vec<Job> {
-    let all = jobs.len();
-    let mut note = |count: usize, what: &str| {
+    let total = jobs.len();
+    let mut note = |count: usize, description: &str| {
         if count > 0 {
-            ignored.push(format!("{count} of {all} jobs {what}"));
+            ignored.push(format!("{count} of {total} jobs {description}"));
         }
     };
     if jobs.iter().any(Job::is_part) {
-        let whole: BTreeSet<i64> = jobs.iter().filter(|job| !job.is_part()).map(|job| job.number).collect();
-        let covered = remove_where(&mut jobs, |job| job.is_part() && whole.contains(&job.number));
+        let summarised: BTreeSet<i64> = jobs.iter().filter(|job| !job.is_part()).map(|job| job.number).collect();
+        let covered = remove_where(&mut jobs, |job| job.is_part() && summarised.contains(&job.number));
         note(covered, "left out: partial executions (status 2 to 4) of jobs that have a summary line");
         let parts = jobs.len();
         jobs = merge_parts(jobs);
@@ -83,27 +78,27 @@ fn usable(mut jobs: Vec<Job>, ignored: &mut Vec<String>) -> Vec<Job> {
     note(unstarted, "left out: cancelled or failed before starting");
     let unknown = remove_where(&mut jobs, |job| job.submit_time.is_none() || job.run_time.is_none());
     note(unknown, "left out: unknown submit time or run time");
-    let sizeless = jobs.iter().filter(|job| job.processors.is_none()).count();
-    note(sizeless, "had no processor count: 1 is assumed");
-    let follow = jobs.iter().filter(|job| job.has_predecessor).count();
-    note(follow, "named a preceding job, which is ignored: the submit time is used");
+    let without_processors = jobs.iter().filter(|job| job.processors.is_none()).count();
+    note(without_processors, "had no processor count: 1 is assumed");
+    let dependent = jobs.iter().filter(|job| job.has_predecessor).count();
+    note(dependent, "named a preceding job, which is ignored: the submit time is used");
     jobs
 }
 
-/// Takes jobs out; how many.
-fn remove_where(jobs: &mut Vec<Job>, is: impl Fn(&Job) -> bool) -> usize {
+/// Removes the jobs that satisfy `predicate`, and returns their number.
+fn remove_where(jobs: &mut Vec<Job>, predicate: impl Fn(&Job) -> bool) -> usize {
     let before = jobs.len();
-    jobs.retain(|job| !is(job));
+    jobs.retain(|job| !predicate(job));
     before - jobs.len()
 }
 
-/// The parts of a job stand for the job.
+/// Merges the partial executions of each job into one job.
 fn merge_parts(jobs: Vec<Job>) -> Vec<Job> {
-    let mut firsts = BTreeMap::new();
+    let mut first_indices = BTreeMap::new();
     let mut joined: Vec<Job> = Vec::with_capacity(jobs.len());
     for job in jobs {
-        let place = if job.is_part() { *firsts.entry(job.number).or_insert(joined.len()) } else { joined.len() };
-        match joined.get_mut(place) {
+        let index = if job.is_part() { *first_indices.entry(job.number).or_insert(joined.len()) } else { joined.len() };
+        match joined.get_mut(index) {
             Some(first) => first.join(&job),
             None => joined.push(job),
         }
@@ -112,24 +107,24 @@ fn merge_parts(jobs: Vec<Job>) -> Vec<Job> {
 }
 
 fn scenario(name: &str, header: Vec<String>, mut jobs: Vec<Job>, ignored: &mut Vec<String>) -> Scenario {
-    let most = jobs.iter().filter_map(|job| job.processors).max().unwrap_or(1);
+    let max_processors = jobs.iter().filter_map(|job| job.processors).max().unwrap_or(1);
     let processors = match (header_number(&header, "MaxProcs"), header_number(&header, "MaxNodes")) {
         (Some(processors), _) => processors,
         // Nodes may have several processors each.
-        (None, nodes) => nodes.unwrap_or(1).max(most),
+        (None, nodes) => nodes.unwrap_or(1).max(max_processors),
     };
     let larger = jobs.iter_mut().filter(|job| job.processors > Some(processors));
     let larger = larger.map(|job| job.processors = Some(processors)).count();
     if larger > 0 {
         ignored.push(format!(
-            "the header says {processors} processors, and {larger} jobs hold up to {most}: they hold all {processors}"
+            "the header says {processors} processors, and {larger} jobs hold up to {max_processors}: they hold all {processors}"
         ));
     }
-    // As much memory as the processors had, if each had as much as any was seen to use: it never runs out first.
+    // Give each processor the most memory that any was seen to use, so that memory never runs out before processors do.
     let megabytes = |kilobytes: f64| kilobytes / 1024.0;
-    let each = jobs.iter().filter_map(|job| job.memory).map(megabytes).fold(0.0, f64::max).ceil();
-    let memory = f64::from(processors) * each;
-    let with_memory = memory <= 4_000_000.0;
+    let per_processor = jobs.iter().filter_map(|job| job.memory).map(megabytes).fold(0.0, f64::max).ceil();
+    let memory = f64::from(processors) * per_processor;
+    let with_memory = memory <= MEMORY_MAX;
     if !with_memory {
         ignored.push("memory is left out: the jobs used more than can be counted".to_owned());
     }
@@ -164,20 +159,20 @@ fn scenario(name: &str, header: Vec<String>, mut jobs: Vec<Job>, ignored: &mut V
     }
 }
 
-/// What the header says under a key, however that is spelt: `; MaxProcs: 128`, `;Max Procs : 128`.
+/// Returns the header's value for `key`, ignoring case and spaces: `; MaxProcs: 128`, `;Max Procs : 128`.
 fn header_value<'h>(header: &'h [String], key: &str) -> Option<&'h str> {
-    let is = |word: &str| {
-        let letters = word.chars().filter(|letter| !letter.is_whitespace());
-        letters.map(|letter| letter.to_ascii_lowercase()).eq(key.chars().map(|letter| letter.to_ascii_lowercase()))
+    let is_key = |word: &str| {
+        let chars = word.chars().filter(|ch| !ch.is_whitespace());
+        chars.map(|ch| ch.to_ascii_lowercase()).eq(key.chars().map(|ch| ch.to_ascii_lowercase()))
     };
-    let value = header.iter().find_map(|line| line.split_once(':').filter(|(word, _)| is(word)))?.1.trim();
+    let value = header.iter().find_map(|line| line.split_once(':').filter(|(word, _)| is_key(word)))?.1.trim();
     (!value.is_empty()).then_some(value)
 }
 
-/// A number that the header says. Its parts may follow it, and other words: `128 (112, 16)`, `1,024 nodes`.
+/// Returns the positive number at the start of a header value, such as `128 (112, 16)` or `1,024 nodes`.
 fn header_number(header: &[String], key: &str) -> Option<u32> {
     let mut groups = header_value(header, key)?.split(',');
-    let digits = |group: &str| group.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(group.len());
+    let digits = |group: &str| group.find(|ch: char| !ch.is_ascii_digit()).unwrap_or(group.len());
     let first = groups.next()?;
     let mut number = first[..digits(first)].to_owned();
     if number.len() == first.len() {
@@ -186,23 +181,22 @@ fn header_number(header: &[String], key: &str) -> Option<u32> {
     number.parse().ok().filter(|number| *number > 0)
 }
 
-/// The jobs as tasks: a source for each class, and one for all where jobs of several classes are submitted together, since
-/// only within a source do those keep their order.
+/// Converts the jobs to tasks, with one source per class. Uses a single source if jobs of different classes are submitted at the same time, since ties keep their order only within a source.
 fn sources(header: &[String], jobs: &[Job], with_memory: bool) -> Vec<Source> {
     let classes = Classes::of(header, jobs);
     let mut submits: Vec<_> = jobs.iter().map(|job| (job.submit_time, classes.class_index(job))).collect();
     submits.sort_unstable();
-    let meet = submits.windows(2).any(|pair| pair[0].0 == pair[1].0 && pair[0].1 != pair[1].1);
+    let has_ties = submits.windows(2).any(|pair| pair[0].0 == pair[1].0 && pair[0].1 != pair[1].1);
     let mut counts = BTreeMap::<_, usize>::new();
-    submits.iter().for_each(|(_, place)| *counts.entry(*place).or_default() += 1);
-    if meet && let Some(&first) = counts.keys().next() {
+    submits.iter().for_each(|(_, class)| *counts.entry(*class).or_default() += 1);
+    if has_ties && let Some(&first) = counts.keys().next() {
         let task = |job: &Job| {
-            let place = classes.class_index(job);
-            TaskSpec { class: (place != first).then(|| classes.name(place)), ..task(job, with_memory) }
+            let class = classes.class_index(job);
+            TaskSpec { class: (class != first).then(|| classes.name(class)), ..task(job, with_memory) }
         };
         return vec![Source::written(classes.name(first), jobs.iter().map(task).collect())];
     }
-    let source = |(place, count)| (place, Source::written(classes.name(place), Vec::with_capacity(count)));
+    let source = |(class, count)| (class, Source::written(classes.name(class), Vec::with_capacity(count)));
     let mut sources: BTreeMap<i64, Source> = counts.into_iter().map(source).gather();
     for job in jobs {
         if let Some(source) = sources.get_mut(&classes.class_index(job)) {
@@ -226,35 +220,35 @@ fn task(job: &Job, with_memory: bool) -> TaskSpec {
     }
 }
 
-/// What the classes of a log are.
+/// The rule that assigns a log's jobs to task classes.
 enum Classes {
-    /// Its queues, with the names that the header gives them.
+    /// One class per queue, with the names from the header by queue number.
     Queues(BTreeMap<i64, String>),
-    /// The jobs' sizes.
+    /// One class per range of processor counts.
     Sizes,
 }
 
 impl Classes {
-    fn of(header: &[String], jobs: &[Job]) -> Self {
+    /*>>from_log*/ fn of(header: &[String], jobs: &[Job]) -> Self {
         let queues: BTreeSet<i64> = jobs.iter().filter_map(|job| job.queue).collect();
         if !(2..=8).contains(&queues.len()) {
             return Self::Sizes;
         }
         let mut names: BTreeMap<_, _> = queues.into_iter().map(|queue| (queue, format!("queue {queue}"))).gather();
-        // `; Queue: 0 interactive`
+        // The header names a queue as in `; Queue: 0 interactive`.
         for line in header.iter().filter_map(|line| line.strip_prefix("Queue:")) {
             let mut words = line.split_whitespace();
             let number = words.next().and_then(|word| word.parse::<i64>().ok());
             if let (Some(number), Some(name)) = (number, words.next())
-                && let Some(known) = names.get_mut(&number)
+                && let Some(queue_name) = names.get_mut(&number)
             {
-                *known = name.chars().take(40).collect();
+                *queue_name = name.chars().take(40).collect();
             }
         }
         Self::Queues(names)
     }
 
-    /// The place of a job's class among the classes.
+    /// Returns the number that identifies and orders the class of `job`.
     fn class_index(&self, job: &Job) -> i64 {
         match self {
             Self::Queues(_) => job.queue.unwrap_or(i64::MAX),
@@ -267,9 +261,9 @@ impl Classes {
         }
     }
 
-    fn name(&self, place: i64) -> String {
-        match (self, place) {
-            (Self::Queues(names), _) => names.get(&place).map_or("no queue", String::as_str),
+    fn name(&self, class: i64) -> String {
+        match (self, class) {
+            (Self::Queues(names), _) => names.get(&class).map_or("no queue", String::as_str),
             (Self::Sizes, 0) => "1 processor",
             (Self::Sizes, 1) => "2 to 8 processors",
             (Self::Sizes, 2) => "9 to 64 processors",

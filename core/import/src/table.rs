@@ -1,15 +1,10 @@
 //! Tables of tasks, as files and as pasted text: a task per row, and notes on what is skipped.
 //!
-//! A row needs a length; without a column for it, every task arrives at 0 s. The columns go by the names that courses and
-//! simulators give them (`names.rs`), such as `Process`, `Arrival Time`, `Burst Time (ms)` and `prio`. Bare numbers are
-//! seconds, and memory is in megabytes. Columns with results (waiting or turnaround times) are not read, nor are titles, comments, empty rows and rows
-//! of averages; notes say so. Names stay as they are written.
+//! Each row needs a length. If there is no arrival column, every task arrives at 0 s. Columns are recognised by the names that courses and simulators use (`names.rs`), such as `Process`, `Arrival Time`, `Burst Time (ms)` and `prio`. Times without a unit are seconds, and memory is in megabytes. Result columns (waiting or turnaround times), titles, comments, empty rows and rows of averages are skipped, and notes report this. Task names are kept unchanged.
 //!
-//! A log may give a start and an end in place of a length. Arrivals that are dates, Unix times or times of day count from the
-//! first one (`survey.rs`). Of what `sacct` prints (`slurm.rs`), steps and jobs that never started are left out;
-//! `programs.rs` knows other logs. Headings that are not known can be mapped to columns (`map.rs`, `chooser.rs`).
+//! A log may give a start and an end instead of a length. Arrivals that are dates, Unix times or times of day are relative to the earliest one (`survey.rs`). In `sacct` output (`slurm.rs`), steps and jobs that never started are omitted; `programs.rs` recognises other logs. Unknown headings can be mapped to columns (`map.rs`, `chooser.rs`).
 //!
-//! In errors, the column is the place in the row, counted from 1, and the path is the column's name.
+//! In errors, `column` is the 1-based index of the cell in its row, and `path` is the column's name.
 
 mod blanks;
 mod bursts;
@@ -52,16 +47,16 @@ pub use {
     units::{attach_units, split_unit, unit_symbol},
 };
 
-/// The longest text that is taken as the export of a course system, in bytes.
+/// The maximum size of a table exported from a course management system, in bytes.
 #[doc(hidden)]
 pub const EXPORT_MAX: usize = 4_000_000;
 
-/// What a table says.
+/// The tasks read from a table.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Table {
     /// The tasks in the order of their rows, each with its class where a column names one.
     pub tasks: Vec<TaskSpec>,
-    /// What of the table is not read, a sentence each.
+    /// Notes on the parts of the table that were not read, one sentence each.
     pub notes: Vec<String>,
 }
 
@@ -74,7 +69,7 @@ pub struct Table {
 /// ```
 ///
 /// # Errors
-/// What is wrong, at its place; or that the header row is missing, and what it would be.
+/// Returns an error if the table is invalid, with the position of the problem. If the header row is missing, the message suggests one.
 pub fn read(text: &str) -> Result<Table, ScenarioError> {
     let MappedTable { mut table, additions, .. } = read_mapped(text, &ColumnMap::default())?;
     table.notes.extend((!additions.is_empty()).then(|| NO_BURSTS.to_owned()));
@@ -90,7 +85,7 @@ pub fn sheet_note(name: &str) -> String {
     )
 }
 
-/// The note where a result has no room for additions.
+/// The note added when the result cannot hold I/O bursts.
 pub(super) const NO_BURSTS: &str = "the I/O bursts are left out: each task's CPU bursts are one";
 
 /// A table with the details that the released [`Table`] has no field for.
@@ -99,13 +94,13 @@ pub(super) const NO_BURSTS: &str = "the I/O bursts are left out: each task's CPU
 #[non_exhaustive]
 pub struct MappedTable {
     pub table: Table,
-    /// The I/O bursts of the tasks, as those of source 0.
+    /// The I/O bursts of the tasks, stored under workload source 0.
     pub additions: Additions,
     /// The units that the times were written in, each once and in seconds.
     pub time_units: Vec<f64>,
 }
 
-/// Reads a table for which the user says which heading is which column.
+/// Reads a table, using the user's `map` to assign headings to columns.
 #[doc(hidden)]
 pub fn read_mapped(text: &str, map: &ColumnMap) -> Result<MappedTable, TableError> {
     let ParsedTable { mut table, last_note, additions, time_units, .. } = parse_table(text, map)?;
@@ -113,7 +108,7 @@ pub fn read_mapped(text: &str, map: &ColumnMap) -> Result<MappedTable, TableErro
     Ok(MappedTable { table, additions, time_units })
 }
 
-/// A table, and what making a scenario of it takes besides.
+/// A table with the further details needed to build a scenario from it.
 pub(super) struct ParsedTable {
     pub table: Table,
     pub additions: Additions,
@@ -123,7 +118,7 @@ pub(super) struct ParsedTable {
     pub last_note: Option<String>,
 }
 
-/// What the rows of a table are.
+/// The meaning of a table's rows.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum TableKind {
     /// Tasks that run once.
@@ -146,10 +141,10 @@ pub(super) fn parse_table(text: &str, map: &ColumnMap) -> Result<ParsedTable, Ta
     }
     let (mut tasks, additions) = tasks(&sheet, &survey, &mut notes)?;
     if tasks.is_empty() {
-        let why = "none of them started, or their submit and run times are unknown";
+        let reason = "none of them started, or their submit and run times are unknown";
         return Err(ScenarioError::without_position(match notes.left_out_count() {
             0 => "there are no tasks below the header row".to_owned(),
-            _ => format!("no job of this file can be run: {why}"),
+            _ => format!("no job of this file can be run: {reason}"),
         })
         .into());
     }
@@ -178,13 +173,13 @@ pub(super) fn parse_table(text: &str, map: &ColumnMap) -> Result<ParsedTable, Ta
     Ok(ParsedTable { table: Table { tasks, notes }, additions, kind, time_units, last_note })
 }
 
-/// The tasks of the rows below the header.
+/// Parses the rows below the header into tasks and their I/O bursts.
 fn tasks(sheet: &Sheet, survey: &Survey, notes: &mut Notes) -> Result<(Vec<TaskSpec>, Additions), ScenarioError> {
     let mut additions = Additions::default();
     let mut tasks = Vec::new();
     let mut priorities = Vec::new();
     let mut ids = BTreeMap::new();
-    let mut job = String::new();
+    let mut last_job_id = String::new();
     let mut rows = sheet.rows().1.peekable();
     while let Some(record) = rows.next() {
         let record = record.map_err(scenario_error)?;
@@ -194,7 +189,7 @@ fn tasks(sheet: &Sheet, survey: &Survey, notes: &mut Notes) -> Result<(Vec<TaskS
         {
             continue;
         }
-        if row.is_logged() && !is_runnable(&row, &mut job, notes) {
+        if row.is_logged() && !is_runnable(&row, &mut last_job_id, notes) {
             continue;
         }
         if row.is_no_task(is_last) {
@@ -221,24 +216,24 @@ fn tasks(sheet: &Sheet, survey: &Survey, notes: &mut Notes) -> Result<(Vec<TaskS
     Ok((tasks, additions))
 }
 
-/// Whether a row of a log is a job that can be run. `job` is the id of the last row that was no step.
-fn is_runnable(row: &Row, job: &mut String, notes: &mut Notes) -> bool {
+/// Returns whether a log row is a job that can be simulated. `last_job_id` tracks the ID of the last row that was not a job step.
+fn is_runnable(row: &Row, last_job_id: &mut String, notes: &mut Notes) -> bool {
     let id = row.text("id");
     let slurm = row.survey.slurm.as_ref();
-    let entry = slurm.map_or(RowKind::Job, |slurm| slurm.row_kind(id, row.text("name"), job));
-    if entry == RowKind::Step {
+    let kind = slurm.map_or(RowKind::Job, |slurm| slurm.row_kind(id, row.text("name"), last_job_id));
+    if kind == RowKind::Step {
         notes.step_rows += 1;
         return false;
     }
-    id.unwrap_or_default().clone_into(job);
-    if let Some(why) = row.why_left_out() {
-        notes.remark(why);
+    id.unwrap_or_default().clone_into(last_job_id);
+    if let Some(reason) = row.why_left_out() {
+        notes.remark(reason);
         return false;
     }
     if row.is_unfinished() {
         notes.remark(Remark::Unfinished);
     }
-    match entry {
+    match kind {
         RowKind::Component => notes.remark(Remark::Component),
         RowKind::LoneStep => notes.remark(Remark::LoneStep),
         RowKind::Truncated => notes.remark(Remark::Truncated),
@@ -247,18 +242,17 @@ fn is_runnable(row: &Row, job: &mut String, notes: &mut Notes) -> bool {
     true
 }
 
-/// True when arrivals are the first releases of tasks that recur. Where a column of arrivals has other times
-/// than 0, each row is one job.
+/// Returns whether the arrivals are the first releases of periodic tasks. If an ordinary arrival column has non-zero times, each row is a single job instead.
 fn has_phases(sheet: &Sheet, tasks: &[TaskSpec]) -> bool {
-    let Some((place, _)) = sheet.columns.position_of("arrival") else { return true };
+    let Some((index, _)) = sheet.columns.position_of("arrival") else { return true };
     let is_first = |task: &TaskSpec| task.period.is_none_or(|period| task.arrival.0 < period.0);
-    let is_release = Heading::of(&sheet.header[place]).word.starts_with("release");
+    let is_release = Heading::of(&sheet.header[index]).word.starts_with("release");
     sheet.columns.has("phase")
         || is_release && tasks.iter().all(is_first)
         || tasks.iter().all(|task| task.arrival.0 == 0)
 }
 
-/// Spreadsheets often leave the head of the first column empty.
+/// Uses the first column for task names if its heading is empty, as is common in spreadsheets, and no other column has names or IDs.
 fn name_from_first_column(sheet: &mut Sheet) {
     let is_unnamed = !sheet.columns.has("name") && !sheet.columns.has("id") && sheet.header.get(0) == Some("");
     if is_unnamed {
@@ -266,27 +260,27 @@ fn name_from_first_column(sheet: &mut Sheet) {
     }
 }
 
-/// `sep=;` above a table is for Excel.
+/// Returns whether `row` is an Excel separator directive such as `sep=;`.
 fn is_excel_mark(row: &StringRecord) -> bool {
     row.get(0).is_some_and(|first| first.to_ascii_lowercase().starts_with("sep="))
 }
 
-/// Makes names of the lists in `after`: semicolons stand between them, or commas, and numbers may stand for names.
+/// Splits each task's `after` list at semicolons or commas, and replaces IDs with task names.
 fn name_predecessors(tasks: &mut [TaskSpec], ids: &BTreeMap<String, String>) {
     if tasks.iter().all(|task| task.after.is_empty()) {
         return;
     }
-    let known: std::collections::BTreeSet<String> = tasks.iter().filter_map(|task| task.name.clone()).collect();
-    let named = |name: &str| {
-        if known.contains(name) { name.to_owned() } else { ids.get(name).map_or_else(|| name.to_owned(), Clone::clone) }
+    let names: std::collections::BTreeSet<String> = tasks.iter().filter_map(|task| task.name.clone()).collect();
+    let resolve = |name: &str| {
+        if names.contains(name) { name.to_owned() } else { ids.get(name).map_or_else(|| name.to_owned(), Clone::clone) }
     };
     for task in tasks {
         let lists = std::mem::take(&mut task.after);
         for part in lists.iter().flat_map(|list| list.split(';')).map(str::trim).filter(|part| !part.is_empty()) {
-            if known.contains(part) {
+            if names.contains(part) {
                 task.after.push(part.to_owned())
             } else {
-                task.after.extend(part.split(',').map(str::trim).filter(|name| !name.is_empty()).map(named))
+                task.after.extend(part.split(',').map(str::trim).filter(|name| !name.is_empty()).map(resolve))
             }
         }
     }

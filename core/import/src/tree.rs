@@ -5,21 +5,21 @@ use switchyard_base::hint::{hint, short};
 use switchyard_base::order::Gather as _;
 use switchyard_base::yaml::{Node, Pair, ReadError, Value};
 
-/// What of a file is not used: in words, with how often each was there.
+/// Notes on the unused parts of a file, each with its number of occurrences.
 #[derive(Debug, Default)]
 pub(super) struct Ignored(BTreeMap<String, u32>);
 
 impl Ignored {
-    /// Notes something that is not used.
-    pub fn add(&mut self, what: impl Into<String>) {
-        *self.0.entry(what.into()).or_default() += 1;
+    /// Records one occurrence of `note`.
+    pub fn add(&mut self, note: impl Into<String>) {
+        *self.0.entry(note.into()).or_default() += 1;
     }
 
-    /// A sentence for each.
+    /// Returns the notes, with a count after those that occurred more than once.
     pub fn sentences(self) -> Vec<String> {
-        let sentence = |(what, times): (String, u32)| match times {
-            1 => what,
-            times => format!("{what} ({times} times)"),
+        let sentence = |(note, times): (String, u32)| match times {
+            1 => note,
+            times => format!("{note} ({times} times)"),
         };
         self.0.into_iter().map(sentence).collect()
     }
@@ -39,7 +39,7 @@ pub fn unexpected(node: &Node, expected: &str) -> ReadError {
     ReadError::at(node.mark, format!("{found} where {expected} was expected"))
 }
 
-/// The entries of a map; nothing counts as an empty one.
+/// Returns the entries of a map. Null counts as an empty map.
 pub fn entries<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Pair<'a>], ReadError> {
     match &node.value {
         Value::Map(pairs) => Ok(pairs),
@@ -48,7 +48,7 @@ pub fn entries<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Pair<'a>], ReadError> 
     }
 }
 
-/// The items of a list; nothing counts as an empty one.
+/// Returns the items of a list. Null counts as an empty list.
 pub fn items<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Node<'a>], ReadError> {
     match &node.value {
         Value::List(items) => Ok(items),
@@ -57,16 +57,16 @@ pub fn items<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Node<'a>], ReadError> {
     }
 }
 
-/// Reads every item of a list, with the place of an error.
+/// Reads every item of a list, and adds the item's index to the path of an error.
 pub fn read_each<'a, T>(
     node: &Node<'a>,
     mut read: impl FnMut(&Node<'a>) -> Result<T, ReadError>,
 ) -> Result<Vec<T>, ReadError> {
     let numbered = items(node)?.iter().enumerate();
-    numbered.map(|(place, item)| read(item).map_err(|error| error.within_list(place))).collect()
+    numbered.map(|(index, item)| read(item).map_err(|error| error.within_list(index))).collect()
 }
 
-/// A text; numbers and words such as `true` are texts to most programs.
+/// Reads a string. Numbers and booleans are converted, as most programs do.
 pub fn text(node: &Node) -> Result<String, ReadError> {
     match &node.value {
         Value::Text(text) => Ok(text.to_string()),
@@ -78,18 +78,18 @@ pub fn text(node: &Node) -> Result<String, ReadError> {
     }
 }
 
-/// A whole number from 0 to `most`.
-pub fn whole_number(node: &Node, most: u32) -> Result<u32, ReadError> {
-    let expected = || unexpected(node, &format!("a whole number from 0 to {most}"));
+/// Reads an integer from 0 to `max`.
+pub fn whole_number(node: &Node, max: u32) -> Result<u32, ReadError> {
+    let expected = || unexpected(node, &format!("a whole number from 0 to {max}"));
     let value = match &node.value {
         Value::Unsigned(value) => *value,
         Value::Real(value) if *value >= 0.0 && *value == f64::from(*value as u32) => *value as u64,
         _ => return Err(expected()),
     };
-    u32::try_from(value).ok().filter(|value| *value <= most).ok_or_else(expected)
+    u32::try_from(value).ok().filter(|value| *value <= max).ok_or_else(expected)
 }
 
-/// Yes or no.
+/// Reads a boolean.
 pub fn flag(node: &Node) -> Result<bool, ReadError> {
     match node.value {
         Value::Bool(value) => Ok(value),
@@ -97,12 +97,12 @@ pub fn flag(node: &Node) -> Result<bool, ReadError> {
     }
 }
 
-/// The value of `key`; nothing counts as not being there.
+/// Returns the value of `key`, treating null as absent.
 pub fn field<'n, 'a>(node: &'n Node<'a>, key: &str) -> Option<&'n Node<'a>> {
     node.get(key).filter(|value| !matches!(value.value, Value::Null))
 }
 
-/// Reads the value of `key`, when it is there.
+/// Reads the value of `key`, if it is present.
 pub fn read<'a, T>(
     node: &Node<'a>,
     key: &str,
@@ -111,7 +111,7 @@ pub fn read<'a, T>(
     field(node, key).map(read).transpose().map_err(|error| error.within(key))
 }
 
-/// Reads the value of `key`, which has to be there.
+/// Reads the value of `key`, and fails if it is absent.
 pub fn required<'a, T>(
     node: &Node<'a>,
     key: &str,
@@ -120,18 +120,18 @@ pub fn required<'a, T>(
     read(node, key, reader)?.ok_or_else(|| ReadError::at(node.mark, format!("{key:?} is missing")))
 }
 
-/// One of some words.
-pub fn one_of<T: Copy>(node: &Node, known: &[(&str, T)]) -> Result<T, ReadError> {
+/// Reads a string that must be one of `choices`, and returns its associated value.
+pub fn one_of<T: Copy>(node: &Node, choices: &[(&str, T)]) -> Result<T, ReadError> {
     let word = text(node)?;
-    let found = known.iter().find(|(name, _)| *name == word);
+    let found = choices.iter().find(|(name, _)| *name == word);
     found.map(|(_, value)| *value).ok_or_else(|| {
-        let names: Vec<_> = known.iter().map(|(name, _)| *name).collect();
+        let names: Vec<_> = choices.iter().map(|(name, _)| *name).collect();
         let hint = hint(&word, &names);
         ReadError::at(node.mark, format!("{:?} is not known: expected one of {}{hint}", short(&word), names.join(", ")))
     })
 }
 
-/// Labels: a map of texts, or a list of `key=value`.
+/// Reads labels from a map of strings or a list of `key=value` entries.
 pub fn labels(node: &Node) -> Result<BTreeMap<String, String>, ReadError> {
     match &node.value {
         Value::List(_) => Ok(read_each(node, text)?
@@ -158,12 +158,12 @@ pub fn labels(node: &Node) -> Result<BTreeMap<String, String>, ReadError> {
 pub(super) fn note_unused_keys(
     node: &Node,
     used: &[&str],
-    whose: &str,
+    context: &str,
     ignored: &mut Ignored,
 ) -> Result<(), ReadError> {
     for pair in entries(node)? {
         if !used.contains(&pair.key.as_ref()) && !pair.key.starts_with("x-") {
-            ignored.add(format!("not used: {} of {whose}", short(&pair.key)));
+            ignored.add(format!("not used: {} of {context}", short(&pair.key)));
         }
     }
     Ok(())

@@ -1,10 +1,6 @@
 //! WfCommons' WfFormat: workflows as they were executed, tasks with their parents, run times and files.
 //!
-//! Read are version 1.5 (`workflow.specification` and `workflow.execution`) and the older ones (`workflow.tasks`, or
-//! `jobs`, with `runtimeInSeconds` or `runtime`). A task waits for its parents, and for those that name it as a child; its
-//! work is its run time, and what it hands on is the size of the files it writes, in megabytes. Machines become nodes
-//! with their processors. Data takes no time to move unless the scenario's network is given a `bandwidth`. Left out are
-//! memory, which is recorded in several units, commands, and energy.
+//! Supports version 1.5 (`workflow.specification` and `workflow.execution`) and older ones (`workflow.tasks` or `jobs`, with `runtimeInSeconds` or `runtime`). A task waits for its parents and for the tasks that list it as a child. Its work is its run time, and its output is the size of the files it writes, in megabytes. Machines become nodes with the same processors. Data transfers take no time unless the scenario's network has a `bandwidth`. Commands, energy and memory (which is recorded in inconsistent units) are ignored.
 
 use super::Imported;
 use super::tree::{Ignored, field, note_unused_keys, read, read_each, required, text, unexpected};
@@ -18,8 +14,8 @@ use switchyard_scenario::{Binding, NodeSpec, Policies, Scenario, ScenarioError, 
 /// Bytes in a megabyte.
 const MEGABYTE: f64 = 1e6;
 
-pub(super) fn read_file(name: &str, text_: &str) -> Result<Imported, ScenarioError> {
-    let mut documents = yaml::documents(text_)?;
+pub(super) fn read_file(name: &str, contents: &str) -> Result<Imported, ScenarioError> {
+    let mut documents = yaml::documents(contents)?;
     if documents.len() != 1 {
         return Err(ScenarioError::without_position("one workflow was expected"));
     }
@@ -30,12 +26,12 @@ pub(super) fn read_file(name: &str, text_: &str) -> Result<Imported, ScenarioErr
     let mut notes = Vec::new();
     for key in ["description", "schemaVersion", "createdAt"] {
         notes.extend(
-            read(&root, key, text)?.map(|said| format!("{key}: {}", said.chars().take(1_000).collect::<String>())),
+            read(&root, key, text)?.map(|value| format!("{key}: {}", value.chars().take(1_000).collect::<String>())),
         );
     }
     notes.push(format!("files: {}", workflow.files));
     notes.extend(workflow.makespan.map(|seconds| format!("makespan as it was recorded: {seconds} s")));
-    let known = [
+    let used = [
         "name",
         "description",
         "createdAt",
@@ -46,7 +42,7 @@ pub(super) fn read_file(name: &str, text_: &str) -> Result<Imported, ScenarioErr
         "runtimeSystem",
         "provenance",
     ];
-    note_unused_keys(&root, &known, "the file", &mut ignored)?;
+    note_unused_keys(&root, &used, "the file", &mut ignored)?;
     let tasks = workflow.tasks.len();
     let edges = workflow.tasks.iter().map(|task| task.after.len()).sum::<usize>();
     let scenario = Scenario {
@@ -74,25 +70,25 @@ pub(super) fn read_file(name: &str, text_: &str) -> Result<Imported, ScenarioErr
 struct Workflow {
     tasks: Vec<TaskSpec>,
     nodes: Vec<NodeSpec>,
-    /// How many files are named.
+    /// The number of files in the workflow's specification.
     files: usize,
     makespan: Option<f64>,
 }
 
-/// A task as its description has it.
+/// A task as described in the workflow's specification.
 struct TaskDescription {
     id: String,
-    /// What older versions call it by where they name it.
+    /// The task's name, which older versions use to refer to it.
     name: Option<String>,
     parents: Vec<String>,
     children: Vec<String>,
     output_files: Vec<String>,
-    /// What older versions say here and newer ones elsewhere.
+    /// The size of the output files in bytes. Older versions store this and `run` with the task, and newer ones in separate lists.
     output: f64,
     run: Run,
 }
 
-/// A task as it was run.
+/// The measurements from a task's execution.
 #[derive(Clone, Copy, Default)]
 struct Run {
     seconds: Option<f64>,
@@ -129,11 +125,11 @@ impl Workflow {
             None => read(execution, "makespan", number)?,
             some => some,
         };
-        let most = described.iter().map(|task| runs.get(&task.id).copied().unwrap_or(task.run).cores.unwrap_or(1.0));
-        let most = most.fold(1.0, f64::max);
+        let max_cores = described.iter().map(|task| runs.get(&task.id).copied().unwrap_or(task.run).cores.unwrap_or(1.0));
+        let max_cores = max_cores.fold(1.0, f64::max);
         let nodes = read(execution, "machines", |list| read_each(list, machine))?.unwrap_or_default();
         let tasks = Self::tasks(node, described, &runs, &sizes, ignored)?;
-        Ok(Self { tasks, nodes: machines(nodes, most, ignored), files: sizes.len(), makespan })
+        Ok(Self { tasks, nodes: machines(nodes, max_cores, ignored), files: sizes.len(), makespan })
     }
 
     fn tasks(
@@ -143,34 +139,34 @@ impl Workflow {
         sizes: &BTreeMap<String, f64>,
         ignored: &mut Ignored,
     ) -> Result<Vec<TaskSpec>, ReadError> {
-        let mut places = BTreeMap::new();
-        for (place, task) in described.iter().enumerate() {
-            if places.insert(task.id.clone(), place).is_some() {
+        let mut indices = BTreeMap::new();
+        for (index, task) in described.iter().enumerate() {
+            if indices.insert(task.id.clone(), index).is_some() {
                 return Err(ReadError::at(node.mark, format!("two tasks are called {:?}", short(&task.id))));
             }
         }
-        // Names that only one task has, and that are no task's id.
+        // A unique name can refer to a task too. IDs take precedence.
         let mut names: BTreeMap<&str, Option<usize>> = BTreeMap::new();
-        for (place, task) in described.iter().enumerate() {
+        for (index, task) in described.iter().enumerate() {
             if let Some(name) = task.name.as_deref() {
-                names.entry(name).and_modify(|only| *only = None).or_insert(Some(place));
+                names.entry(name).and_modify(|only| *only = None).or_insert(Some(index));
             }
         }
-        let mut before: Vec<BTreeSet<usize>> = vec![BTreeSet::new(); described.len()];
+        let mut predecessors: Vec<BTreeSet<usize>> = vec![BTreeSet::new(); described.len()];
         let find = |task: &TaskDescription, other: &str| {
             let message = || format!("{:?} names {:?}, which is not a task", short(&task.id), short(other));
-            let place = places.get(other).copied().or_else(|| names.get(other).copied().flatten());
-            place.ok_or_else(|| ReadError::at(node.mark, message()))
+            let index = indices.get(other).copied().or_else(|| names.get(other).copied().flatten());
+            index.ok_or_else(|| ReadError::at(node.mark, message()))
         };
-        for (place, task) in described.iter().enumerate() {
+        for (index, task) in described.iter().enumerate() {
             for parent in &task.parents {
-                before[place].insert(find(task, parent)?);
+                predecessors[index].insert(find(task, parent)?);
             }
             for child in &task.children {
-                before[find(task, child)?].insert(place);
+                predecessors[find(task, child)?].insert(index);
             }
         }
-        let task = |(task, before): (&TaskDescription, &BTreeSet<usize>)| {
+        let task = |(task, predecessors): (&TaskDescription, &BTreeSet<usize>)| {
             let Run { seconds, cores } = runs.get(&task.id).copied().unwrap_or(task.run);
             if seconds.is_none() {
                 ignored.add("a task without a run time takes 0 s");
@@ -182,12 +178,12 @@ impl Workflow {
                 work: work
                     .ok_or_else(|| ReadError::at(node.mark, format!("{} has no valid run time", short(&task.id))))?,
                 cpu: cores.filter(|cores| *cores > 0.0),
-                after: before.iter().map(|other| described[*other].id.clone()).collect(),
+                after: predecessors.iter().map(|other| described[*other].id.clone()).collect(),
                 output: ((task.output + written) / MEGABYTE).min(1e12),
                 ..TaskSpec::default()
             })
         };
-        described.iter().zip(&before).map(task).collect()
+        described.iter().zip(&predecessors).map(task).collect()
     }
 }
 
@@ -198,7 +194,7 @@ fn task_description(node: &Node) -> Result<TaskDescription, ReadError> {
         Some(id) => id,
         None => name.clone().ok_or_else(|| ReadError::at(node.mark, "\"id\" is missing"))?,
     };
-    // Before 1.5 files stand with their sizes at the task.
+    // Before version 1.5, each task lists its files with their sizes.
     let output = |file: &Node| {
         let writes = read(file, "link", text)?.is_some_and(|link| link == "output");
         let size = match read(file, "sizeInBytes", number)? {
@@ -228,19 +224,19 @@ fn run(node: &Node) -> Result<Run, ReadError> {
 }
 
 fn runs(node: &Node) -> Result<BTreeMap<String, Run>, ReadError> {
-    let all = read_each(node, |task| Ok((required(task, "id", text)?, run(task)?)))?;
-    Ok(all.into_iter().collect())
+    let entries = read_each(node, |task| Ok((required(task, "id", text)?, run(task)?)))?;
+    Ok(entries.into_iter().collect())
 }
 
 fn sizes(node: &Node) -> Result<BTreeMap<String, f64>, ReadError> {
-    let all = read_each(node, |file| {
+    let entries = read_each(node, |file| {
         let size = read(file, "sizeInBytes", number)?;
         Ok((required(file, "id", text)?, size.unwrap_or(0.0)))
     })?;
-    Ok(all.into_iter().collect())
+    Ok(entries.into_iter().collect())
 }
 
-/// A machine: its name and its processors.
+/// Parses a machine's name and number of processors.
 fn machine(node: &Node) -> Result<NodeSpec, ReadError> {
     let cores = read(node, "cpu", |cpu| match read(cpu, "coreCount", number)? {
         None => read(cpu, "count", number),
@@ -253,25 +249,25 @@ fn machine(node: &Node) -> Result<NodeSpec, ReadError> {
     })
 }
 
-/// The machines that were recorded, if they can hold every task; else one that can.
-fn machines(recorded: Vec<NodeSpec>, most: f64, ignored: &mut Ignored) -> Vec<NodeSpec> {
+/// Returns the recorded machines if they have unique names and fit every task, or else one machine that fits.
+fn machines(recorded: Vec<NodeSpec>, max_cores: f64, ignored: &mut Ignored) -> Vec<NodeSpec> {
     let mut names = BTreeSet::new();
-    let named = recorded.iter().all(|node| node.name.as_ref().is_some_and(|name| names.insert(name.clone())));
-    let holds = recorded.iter().any(|node| node.cpu >= most);
-    if named && holds {
+    let has_unique_names = recorded.iter().all(|node| node.name.as_ref().is_some_and(|name| names.insert(name.clone())));
+    let fits_tasks = recorded.iter().any(|node| node.cpu >= max_cores);
+    if has_unique_names && fits_tasks {
         recorded
     } else {
         ignored.add("the file lists no machines that hold the tasks: 1 with at least 8 processors is assumed");
-        vec![NodeSpec { cpu: most.max(8.0), ..NodeSpec::default() }]
+        vec![NodeSpec { cpu: max_cores.max(8.0), ..NodeSpec::default() }]
     }
 }
 
-/// A number from 0 up.
+/// Parses a non-negative number.
 fn number(node: &Node) -> Result<f64, ReadError> {
     let number = match &node.value {
         Value::Unsigned(value) => Some(*value as f64),
         Value::Real(value) => Some(*value),
-        // Some recorders write their figures as texts.
+        // Some tools write numbers as strings.
         Value::Text(text) => text.trim().parse().ok(),
         _ => None,
     };

@@ -8,11 +8,11 @@ pub type Labels = BTreeMap<String, String>;
 /// The label of a node's zone.
 const ZONE: &str = "topology.kubernetes.io/zone";
 
-/// What a kubelet says of its machine: first what it says of most.
+/// The labels that a kubelet sets, each with its possible values. The first value is the default.
 const KUBELET_LABELS: [(&str, [&str; 2]); 2] =
     [("kubernetes.io/os", ["linux", "windows"]), ("kubernetes.io/arch", ["amd64", "arm64"])];
 
-/// Older names of labels, which go on being set beside the newer ones.
+/// Pairs of a deprecated label key and its replacement. Kubernetes still sets both.
 const LEGACY_LABELS: [(&str, &str); 5] = [
     ("beta.kubernetes.io/os", "kubernetes.io/os"),
     ("beta.kubernetes.io/arch", "kubernetes.io/arch"),
@@ -21,7 +21,7 @@ const LEGACY_LABELS: [(&str, &str); 5] = [
     ("failure-domain.beta.kubernetes.io/region", REGION),
 ];
 
-/// Adds what a kubelet sets, where nothing else is said, and of labels with two names the one that is missing.
+/// Adds the default kubelet labels that are not set yet. If a label has a deprecated and a current key, also adds the missing one.
 pub fn label_as_kubelet(labels: &mut Labels) {
     let copy = |labels: &mut Labels, from: &str, to: &str| {
         if !labels.contains_key(to)
@@ -37,18 +37,18 @@ pub fn label_as_kubelet(labels: &mut Labels) {
     LEGACY_LABELS.iter().for_each(|(older, newer)| copy(labels, newer, older));
 }
 
-/// The name that a label goes by today.
+/// Returns the current name of a label key that may be deprecated.
 pub fn canonical_key(key: &str) -> &str {
     LEGACY_LABELS.iter().find(|(older, _)| *older == key).map_or(key, |(_, newer)| newer)
 }
 
-/// Whether a kubelet says this of most machines.
+/// Returns whether `key=value` is one of the default kubelet labels.
 pub fn is_default_label(key: &str, value: &str) -> bool {
-    KUBELET_LABELS.iter().any(|(known, values)| *known == canonical_key(key) && values[0] == value)
+    KUBELET_LABELS.iter().any(|(candidate, values)| *candidate == canonical_key(key) && values[0] == value)
 }
 
-/// What a kubelet may say but for these values.
-pub fn other_value(key: &str, values: &[String]) -> Option<String> {
-    let (_, known) = KUBELET_LABELS.iter().find(|(known, _)| *known == canonical_key(key))?;
-    known.iter().find(|value| !values.iter().any(|other| other == *value)).map(|value| (*value).to_owned())
+/// Returns a possible value of the kubelet label `key` that is not among `excluded`.
+pub fn other_value(key: &str, excluded: &[String]) -> Option<String> {
+    let (_, values) = KUBELET_LABELS.iter().find(|(candidate, _)| *candidate == canonical_key(key))?;
+values.iter().find(|value| !excluded.iter().any(|other| other == *value)).map(|value| (*value).to_owned())
 }

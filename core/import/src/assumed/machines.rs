@@ -1,52 +1,49 @@
-//! Made-up machines that have the labels which services ask for, so that each service finds a place.
+//! Generates machines with the labels that services require, so that every service can be scheduled.
 //!
-//! There are three machines alike, or more where services keep their own containers apart. Each service in turn asks for
-//! labels; every machine takes them on unless it already has others, or a service before would lose its place. Where no
-//! machine can take them, new ones are made. In the end all have the labels by which containers are kept near or apart,
-//! such as zones. Where containers are said to be on nodes that no file describes, the machines are those.
+//! There are three identical machines, or more if a service has anti-affinity to itself. The labels that each service requires are added to every machine, unless the machine has conflicting labels or would no longer match an earlier service. If no machine can accept them, new machines are added. Finally, all machines get the topology labels used by affinity and spread rules, such as zones. If containers are already bound to nodes that no file describes, those nodes are the initial machines.
 
 use super::NODE_COUNT;
 use super::labels::{Labels, canonical_key, label_as_kubelet, other_value};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_scenario::{Expression, HOSTNAME, Match, Operator, ServiceSpec, Unsatisfied};
 
-/// The most machines that one service asks for.
+/// The maximum number of machines generated for one service.
 const MACHINES_MAX: u16 = 1_000;
 
-/// A machine that no file names.
+/// A generated machine, which no imported file describes.
 #[derive(Clone, Debug)]
 pub struct Machine {
-    /// A name that a service asks for; without it, w1, w2, ... by its place.
+    /// The name that a service requires. Unnamed machines are called `w1`, `w2`, ... by position.
     pub name: Option<String>,
     /// The labels that services ask for.
     pub labels: Labels,
-    /// Those, and all that it has without being asked.
+    /// All labels of the machine: `labels`, the kubelet's defaults and the hostname.
     effective_labels: Labels,
 }
 
 impl Machine {
-    /// One at this place, about which nothing is said.
-    fn new(place: usize, name: Option<String>) -> Self {
+    /// Creates the machine at `index`, with only the default labels.
+    fn new(index: usize, name: Option<String>) -> Self {
         let mut machine = Self { name, labels: Labels::new(), effective_labels: Labels::new() };
-        machine.refresh_labels(place);
+        machine.refresh_labels(index);
         machine
     }
 
-    fn refresh_labels(&mut self, place: usize) {
+    fn refresh_labels(&mut self, index: usize) {
         self.effective_labels = self.labels.clone();
         label_as_kubelet(&mut self.effective_labels);
-        let name = self.name.clone().unwrap_or_else(|| format!("w{}", place + 1));
+        let name = self.name.clone().unwrap_or_else(|| format!("w{}", index + 1));
         self.effective_labels.insert(HOSTNAME.to_owned(), name);
     }
 
-    /// Whether this is a node for a service that wishes for one of these terms.
-    pub fn meets(&self, wish: &[Match]) -> bool {
-        wish.is_empty()
-            || wish.iter().any(|term| term.iter().all(|expression| expression.holds(&self.effective_labels)))
+    /// Returns whether the machine matches at least one of the node selector `terms`, or `terms` is empty.
+    pub fn meets(&self, terms: &[Match]) -> bool {
+        terms.is_empty()
+            || terms.iter().any(|term| term.iter().all(|expression| expression.holds(&self.effective_labels)))
     }
 
-    /// This machine, at `place`, with the labels of a term, unless it has others already. `taken` are the names there are.
-    fn with_term(&self, place: usize, term: &[Expression], taken: &BTreeSet<String>) -> Option<Self> {
+    /// Returns a copy of this machine (at `index`) relabelled to match `term`, or `None` if its labels conflict. `taken` holds the hostnames in use.
+    fn with_term(&self, index: usize, term: &[Expression], taken: &BTreeSet<String>) -> Option<Self> {
         let mut changed = self.clone();
         for expression in term.iter().filter(|expression| !expression.holds(&self.effective_labels)) {
             let values = &expression.values;
@@ -59,7 +56,7 @@ impl Machine {
             }
             let number = || values.first().and_then(|value| value.parse::<i64>().ok());
             let value = match expression.operator {
-                Operator::In => values.get(place % values.len().max(1)).cloned(),
+                Operator::In => values.get(index % values.len().max(1)).cloned(),
                 Operator::Exists => Some(String::new()),
                 Operator::Gt => number().and_then(|bound| bound.checked_add(1)).map(|value| value.to_string()),
                 Operator::Lt => number().and_then(|bound| bound.checked_sub(1)).map(|value| value.to_string()),
@@ -70,100 +67,99 @@ impl Machine {
                 return None;
             }
         }
-        changed.refresh_labels(place);
+        changed.refresh_labels(index);
         term.iter().all(|expression| expression.holds(&changed.effective_labels)).then_some(changed)
     }
 }
 
-/// Machines for these services.
+/// Generates machines on which all `services` can be scheduled.
 pub fn machines(services: &[ServiceSpec]) -> Vec<Machine> {
     let mut machines = unlabelled(services);
-    let mut kept: Vec<Vec<Match>> = Vec::new();
+    let mut earlier_requirements: Vec<Vec<Match>> = Vec::new();
     for service in services {
-        let wish = required_terms(service);
-        if wish.is_empty() || kept.contains(&wish) {
+        let terms = required_terms(service);
+        if terms.is_empty() || earlier_requirements.contains(&terms) {
             continue;
         }
-        let mut takes = |machine: &Machine| service.placed_on.is_empty() || is_on(service, machine);
-        if !machines.iter().filter(|machine| takes(machine)).any(|machine| machine.meets(&wish)) {
-            let more = anti_affinity_count(service).max(NODE_COUNT);
-            wish.iter().any(|term| add_labels_or_nodes(&mut machines, term, &kept, more, &mut takes));
+        let mut is_eligible = |machine: &Machine| service.placed_on.is_empty() || is_on(service, machine);
+        if !machines.iter().filter(|machine| is_eligible(machine)).any(|machine| machine.meets(&terms)) {
+            let new_count = anti_affinity_count(service).max(NODE_COUNT);
+            terms.iter().any(|term| add_labels_or_nodes(&mut machines, term, &earlier_requirements, new_count, &mut is_eligible));
         }
-        kept.push(wish);
+        earlier_requirements.push(terms);
     }
-    let asked: BTreeSet<_> = kept.iter().flatten().flatten().map(|expression| expression.key.as_str()).collect();
+    let required_keys: BTreeSet<_> = earlier_requirements.iter().flatten().flatten().map(|expression| expression.key.as_str()).collect();
     let domains = domains(services);
-    for (place, machine) in machines.iter_mut().enumerate() {
-        // What a kubelet sets holds without being asked for; where it matters, it is written down.
-        let known = machine.effective_labels.iter().filter(|(key, _)| *key != HOSTNAME && asked.contains(key.as_str()));
-        machine.labels.extend(known.map(|(key, value)| (key.clone(), value.clone())));
+    for (index, machine) in machines.iter_mut().enumerate() {
+        // Kubelet labels apply implicitly. Make them explicit if a service selects on them.
+        let required_labels = machine.effective_labels.iter().filter(|(key, _)| *key != HOSTNAME && required_keys.contains(key.as_str()));
+        machine.labels.extend(required_labels.map(|(key, value)| (key.clone(), value.clone())));
         for (key, count) in &domains {
-            let word = key.rsplit('/').next().unwrap_or(key);
-            let value = || format!("{word}-{}", place % usize::from(*count) + 1);
+            let prefix = key.rsplit('/').next().unwrap_or(key);
+            let value = || format!("{prefix}-{}", index % usize::from(*count) + 1);
             machine.labels.entry(key.clone()).or_insert_with(value);
         }
-        machine.refresh_labels(place);
+        machine.refresh_labels(index);
     }
     machines
 }
 
-/// The machines before they have any labels: those on which containers are, or enough for all.
+/// Returns the initial, unlabelled machines: those to which containers are already bound, or else enough for all containers.
 fn unlabelled(services: &[ServiceSpec]) -> Vec<Machine> {
     let names: BTreeSet<&String> = services.iter().flat_map(|service| &service.placed_on).collect();
     if !names.is_empty() {
         let named = names.into_iter().filter(|name| !name.is_empty()).enumerate();
-        return named.map(|(place, name)| Machine::new(place, Some(name.clone()))).collect();
+        return named.map(|(index, name)| Machine::new(index, Some(name.clone()))).collect();
     }
     let containers: usize = services.iter().map(|service| usize::from(service.replicas)).sum();
-    // A node of Kubernetes takes 110 pods.
-    let full = u16::try_from(containers.div_ceil(100)).unwrap_or(MACHINES_MAX).min(MACHINES_MAX);
-    let count = services.iter().map(anti_affinity_count).max().unwrap_or(0).max(NODE_COUNT).max(full);
-    (0..count.into()).map(|place| Machine::new(place, None)).collect()
+    // A Kubernetes node runs at most 110 pods.
+    let needed_for_pods = u16::try_from(containers.div_ceil(100)).unwrap_or(MACHINES_MAX).min(MACHINES_MAX);
+    let count = services.iter().map(anti_affinity_count).max().unwrap_or(0).max(NODE_COUNT).max(needed_for_pods);
+    (0..count.into()).map(|index| Machine::new(index, None)).collect()
 }
 
-/// Whether a machine has containers of a service from the start.
-fn is_on(service: &ServiceSpec, machine: &Machine) -> bool {
+/// Returns whether a container of `service` is bound to `machine` from the start.
+/*>>is_bound_to*/ fn is_on(service: &ServiceSpec, machine: &Machine) -> bool {
     machine.name.as_ref().is_some_and(|name| service.placed_on.contains(name))
 }
 
-/// Gives the labels of a term to every machine that takes them, or makes as many as `more` with them. False when there
-/// can be no such machine. The wishes that are `kept` stay met where they are.
+/// Adds the labels of `term` to every eligible machine that can accept them, or else creates up to `new_count` machines with them. A machine keeps matching the `earlier_requirements` that it matched before. Returns whether any machine got the labels.
 fn add_labels_or_nodes(
     machines: &mut Vec<Machine>,
     term: &[Expression],
-    kept: &[Vec<Match>],
-    more: u16,
-    takes: &mut impl FnMut(&Machine) -> bool,
+    earlier_requirements: &[Vec<Match>],
+    new_count: u16,
+    is_eligible: &mut impl FnMut(&Machine) -> bool,
 ) -> bool {
     let mut names: BTreeSet<_> = machines.iter().map(|machine| machine.effective_labels[HOSTNAME].clone()).collect();
-    let mut any = false;
-    for (place, machine) in machines.iter_mut().enumerate().filter(|(_, machine)| takes(machine)) {
-        let Some(changed) = machine.with_term(place, term, &names) else { continue };
-        if kept.iter().all(|wish| !machine.meets(wish) || changed.meets(wish)) {
+    let mut has_match = false;
+    for (index, machine) in machines.iter_mut().enumerate().filter(|(_, machine)| is_eligible(machine)) {
+        let Some(changed) = machine.with_term(index, term, &names) else { continue };
+        if earlier_requirements.iter().all(|terms| !machine.meets(terms) || changed.meets(terms)) {
             names.insert(changed.effective_labels[HOSTNAME].clone());
             *machine = changed;
-            any = true;
+            has_match = true;
         }
     }
-    for _ in 0..if any { 0 } else { more } {
-        let place = machines.len();
-        let Some(machine) = Machine::new(place, None).with_term(place, term, &names) else { break };
+    for _ in 0..if has_match { 0 } else { new_count } {
+        let index = machines.len();
+        let Some(machine) = Machine::new(index, None).with_term(index, term, &names) else { break };
         names.insert(machine.effective_labels[HOSTNAME].clone());
         machines.push(machine);
-        any = true;
+        has_match = true;
     }
-    any
+    has_match
 }
 
-/// The places of the machines that a service may be on, or is on.
+/// Returns the indices of the machines that `service` may run on, or is already bound to.
 pub fn eligible_machines(service: &ServiceSpec, machines: &[Machine]) -> Vec<usize> {
-    let wish = required_terms(service);
-    let takes =
-        |machine: &Machine| if service.placed_on.is_empty() { machine.meets(&wish) } else { is_on(service, machine) };
-    (0..machines.len()).filter(|place| takes(&machines[*place])).collect()
+    let terms = required_terms(service);
+    let is_eligible =
+        |machine: &Machine| if service.placed_on.is_empty() { machine.meets(&terms) } else { is_on(service, machine) };
+    (0..machines.len()).filter(|index| is_eligible(&machines[*index])).collect()
 }
 
-/// What a service asks of a node: one of these terms; without any, nothing.
+/// Returns the node selector terms of `service`, of which a node must match one. An empty list allows every node.
 fn required_terms(service: &ServiceSpec) -> Vec<Match> {
     let equals = |(key, value): (&String, &String)| Expression {
         key: key.clone(),
@@ -178,24 +174,24 @@ fn required_terms(service: &ServiceSpec) -> Vec<Match> {
     }
 }
 
-/// How many machines a service needs because its containers keep away from each other.
+/// Returns the number of machines that `service` needs to satisfy its anti-affinity and spread constraints.
 fn anti_affinity_count(service: &ServiceSpec) -> u16 {
     let hard = service.spread.iter().filter(|spread| spread.unsatisfied == Unsatisfied::DoNotSchedule);
     let domains = hard.filter_map(|spread| spread.min_domains).max().unwrap_or(0);
     let mut labels = service.labels.clone();
     labels.entry("service".to_owned()).or_insert_with(|| service.name.clone());
     let mut terms = service.affinity.anti.required.iter();
-    let is_apart = terms.any(|term| term.labels.iter().all(|expression| expression.holds(&labels)));
-    if is_apart { service.replicas.max(domains) } else { domains }.min(MACHINES_MAX)
+    let has_self_anti_affinity = terms.any(|term| term.labels.iter().all(|expression| expression.holds(&labels)));
+    if has_self_anti_affinity { service.replicas.max(domains) } else { domains }.min(MACHINES_MAX)
 }
 
-/// The labels by which containers are kept near or apart, a machine's name left out, and how many values each has to have.
+/// Returns the topology keys of the affinity and spread rules, except the hostname, each with the number of distinct values it needs.
 fn domains(services: &[ServiceSpec]) -> BTreeMap<String, u16> {
     let mut domains = BTreeMap::new();
     for service in services {
         let affinity = [&service.affinity.pod, &service.affinity.anti];
-        let preferred = affinity.iter().flat_map(|of| of.preferred.iter().map(|preference| &preference.topology));
-        let required = affinity.iter().flat_map(|of| of.required.iter().map(|term| &term.topology));
+        let preferred = affinity.iter().flat_map(|rules| rules.preferred.iter().map(|preference| &preference.topology));
+        let required = affinity.iter().flat_map(|rules| rules.required.iter().map(|term| &term.topology));
         let spread = service.spread.iter().filter(|spread| !spread.optional).map(|spread| &spread.topology);
         for key in preferred.chain(required).chain(spread).filter(|key| *key != HOSTNAME) {
             let count = domains.entry(key.clone()).or_insert(NODE_COUNT);

@@ -14,15 +14,15 @@ const CONDITIONS: [(&str, Condition); 3] = [
     ("service_completed_successfully", Condition::Completed),
 ];
 
-/// What a service waits for.
+/// The services that a service waits for before it starts.
 #[derive(Debug, Default)]
 pub(super) struct Dependencies {
     pub conditions: BTreeMap<String, Condition>,
-    /// Those of them that it starts without, where they do not start.
+    /// The names of the dependencies marked `required: false`.
     pub optional: BTreeSet<String>,
 }
 
-/// Reads what `service` waits for, out of the services that there are.
+/// Reads the dependencies of `service`. `names` holds the names of all defined services.
 pub(super) fn read_dependencies(
     service: &Pair,
     names: &BTreeSet<&str>,
@@ -31,11 +31,11 @@ pub(super) fn read_dependencies(
     let mut reader = Reader { service, names, files, dependencies: Dependencies::default() };
     reader.add_shared()?;
     if let Some(node) = field(&service.node, "depends_on") {
-        let read = match node.value {
+        let result = match node.value {
             Value::Map(_) => reader.map(node),
             _ => reader.list(node, |name| name),
         };
-        read.map_err(|error| error.within("depends_on"))?;
+        result.map_err(|error| error.within("depends_on"))?;
     }
     Ok(reader.dependencies)
 }
@@ -48,7 +48,7 @@ struct Reader<'r, 'b> {
 }
 
 impl Reader<'_, '_> {
-    /// Adds a service that this one waits for. It may be in a file that was not read: then it is told, and left out.
+    /// Adds a dependency on the service `name`. An undefined service is an error, unless it may be in a file that was not read; then it is skipped with a note.
     fn add(&mut self, mark: Mark, name: &str, condition: Condition) -> Result<(), ReadError> {
         if self.names.contains(name) {
             self.dependencies.conditions.insert(name.to_owned(), condition);
@@ -58,24 +58,24 @@ impl Reader<'_, '_> {
             self.files.ignored.add(format!("{} depends on {}, which is not defined", self.service.key, short(name)));
             return Ok(());
         }
-        let known: Vec<_> = self.names.iter().copied().collect();
-        let message = format!("there is no service {name:?}: they are {}{}", known.join(", "), hint(name, &known));
+        let defined: Vec<_> = self.names.iter().copied().collect();
+        let message = format!("there is no service {name:?}: they are {}{}", defined.join(", "), hint(name, &defined));
         Err(ReadError::at(mark, message))
     }
 
-    fn list(&mut self, node: &Node, name_of: fn(&str) -> &str) -> Result<(), ReadError> {
+    /*>>read_list*/ fn list(&mut self, node: &Node, name_of: fn(&str) -> &str) -> Result<(), ReadError> {
         let listed = read_each(node, |item| Ok((item.mark, text(item)?)))?;
         let mut listed = listed.iter().enumerate();
-        listed.try_for_each(|(place, (mark, word))| {
-            self.add(*mark, name_of(word), Condition::Started).map_err(|error| error.within_list(place))
+        listed.try_for_each(|(index, (mark, entry))| {
+            self.add(*mark, name_of(entry), Condition::Started).map_err(|error| error.within_list(index))
         })
     }
 
-    fn map(&mut self, node: &Node) -> Result<(), ReadError> {
+    /*>>read_map*/ fn map(&mut self, node: &Node) -> Result<(), ReadError> {
         for pair in entries(node)? {
             let within = |error: ReadError| error.within(&pair.key);
             let required = read(&pair.node, "required", flag).map_err(within)?.unwrap_or(true);
-            let condition = read(&pair.node, "condition", |it| one_of(it, &CONDITIONS)).map_err(within)?;
+            let condition = read(&pair.node, "condition", |value| one_of(value, &CONDITIONS)).map_err(within)?;
             if field(&pair.node, "restart").is_some() {
                 let message = "restart in depends_on is not used: a service is not restarted with those it depends on";
                 self.files.ignored.add(message);
@@ -92,20 +92,20 @@ impl Reader<'_, '_> {
         Ok(())
     }
 
-    /// Services whose network, volumes or processes this one shares have to be there first.
+    /// Adds implicit dependencies on the services whose network, volumes or processes this service shares.
     fn add_shared(&mut self) -> Result<(), ReadError> {
         let node = &self.service.node;
         if let Some(links) = field(node, "links") {
-            // `service:alias`
+            // A link has the form `service` or `service:alias`.
             self.list(links, |link| link.split(':').next().unwrap_or(link)).map_err(|error| error.within("links"))?;
         }
         let modes = ["network_mode", "ipc", "pid", "net"].map(|key| read(node, key, text));
         let modes = modes.into_iter().collect::<Result<Vec<_>, _>>()?;
         let volumes = read(node, "volumes_from", |list| read_each(list, text))?.unwrap_or_default();
-        // `service:name`, and for volumes `name:ro`, too. A container of another project is no service here.
-        let of_modes = modes.iter().flatten().filter_map(|mode| mode.strip_prefix("service:"));
-        let of_volumes = volumes.iter().map(|volume| volume.split(':').next().unwrap_or(volume));
-        for name in of_modes.chain(of_volumes).filter(|name| self.names.contains(name)) {
+        // Modes have the form `service:name`, and volumes `name` or `name:ro`. Containers of other projects are skipped.
+        let from_modes = modes.iter().flatten().filter_map(|mode| mode.strip_prefix("service:"));
+        let from_volumes = volumes.iter().map(|volume| volume.split(':').next().unwrap_or(volume));
+        for name in from_modes.chain(from_volumes).filter(|name| self.names.contains(name)) {
             self.dependencies.conditions.insert(name.to_owned(), Condition::Started);
         }
         Ok(())

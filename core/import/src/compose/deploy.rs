@@ -12,11 +12,11 @@ use switchyard_scenario::{
     UpdateStrategy,
 };
 
-/// What a service runs as.
+/// The value of `deploy.mode`.
 #[derive(Clone, Copy, PartialEq)]
 enum Mode {
     Replicated,
-    /// On each node.
+    /// One container on each node.
     Global,
     Job,
     GlobalJob,
@@ -33,7 +33,7 @@ pub(super) fn deploy(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored)
     if let Some(replicas) = read(node, "replicas", replica_count)? {
         spec.replicas = replicas;
     }
-    match read(node, "mode", |it| one_of(it, &MODES))?.unwrap_or(Mode::Replicated) {
+    match read(node, "mode", |value| one_of(value, &MODES))?.unwrap_or(Mode::Replicated) {
         Mode::Replicated => {}
         Mode::Global => {
             spec.kind = ServiceKind::Daemon;
@@ -41,7 +41,7 @@ pub(super) fn deploy(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored)
         }
         Mode::Job => {
             spec.kind = ServiceKind::Job;
-            spec.parallelism = read(node, "max_concurrent", replica_count)?.filter(|most| *most > 0);
+            spec.parallelism = read(node, "max_concurrent", replica_count)?.filter(|max| *max > 0);
         }
         Mode::GlobalJob => {
             spec.kind = ServiceKind::Job;
@@ -71,12 +71,12 @@ pub(super) fn deploy(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored)
     note_unused_keys(node, &[&["replicas", "mode", "max_concurrent"], &used[..]].concat(), "deploy", ignored)
 }
 
-/// How many containers.
+/// Parses a number of replicas.
 pub(super) fn replica_count(node: &Node) -> Result<u16, ReadError> {
     Ok(integer(node, CONTAINERS as u32)? as u16)
 }
 
-/// Processors: a number, or one that was written as text.
+/// Parses a number of CPUs, given as a number or a string.
 pub(super) fn cpus(node: &Node) -> Result<f64, ReadError> {
     let parsed = text(node)?.trim().parse::<f64>().ok().filter(|cpus| cpus.is_finite() && *cpus >= 0.0);
     parsed.ok_or_else(|| unexpected(node, "a number of processors from 0 up, such as 0.5"))
@@ -88,11 +88,11 @@ fn read_amounts(node: &Node, amounts: &mut Amounts, ignored: &mut Ignored) -> Re
     note_unused_keys(node, &["cpus", "memory", "devices"], "deploy.resources", ignored)
 }
 
-/// Devices that a container needs, such as a GPU. Docker lets containers share them: so they only say which nodes will do.
+/// Reads the devices that a container needs, such as a GPU. Docker lets containers share devices, so they only restrict the eligible nodes.
 fn devices(node: &Node, spec: &mut ServiceSpec) -> Result<(), ReadError> {
     let capabilities = |device: &Node| read(device, "capabilities", |list| read_each(list, text));
     for device in read_each(node, capabilities)?.into_iter().flatten().flatten() {
-        // Others, such as `utility`, are parts of a driver.
+        // Other capabilities, such as `utility`, are driver features.
         if ["gpu", "tpu"].contains(&device.as_str()) {
             require(spec, Expression { key: device, operator: Operator::Exists, values: Vec::new() });
         }
@@ -100,17 +100,17 @@ fn devices(node: &Node, spec: &mut ServiceSpec) -> Result<(), ReadError> {
     Ok(())
 }
 
-/// Only nodes will do of which this holds, too.
+/// Adds `expression` to the required node affinity of the service.
 pub(super) fn require(spec: &mut ServiceSpec, expression: Expression) {
     let required = &mut spec.affinity.node.required;
     match required.first_mut() {
-        Some(all) if !all.contains(&expression) => all.push(expression),
+        Some(term) if !term.contains(&expression) => term.push(expression),
         Some(_) => {}
         None => required.push(vec![expression]),
     }
 }
 
-/// Only what is reserved is kept free on a node, and that is no more than what is allowed. A limit of 0 is none.
+/// Caps each resource request at its limit. A missing request becomes 0, because in Docker a limit reserves nothing. A limit of 0 means unlimited.
 pub(super) fn clamp_requests(spec: &mut ServiceSpec) {
     let limits = &mut spec.limits;
     let requests = &mut spec.requests;
@@ -122,15 +122,15 @@ pub(super) fn clamp_requests(spec: &mut ServiceSpec) {
     }
 }
 
-/// How Docker replaces containers: one after the other, the old one stopped first.
+/// Returns Docker's default update strategy: replace one container at a time, stopping the old one first.
 pub(super) fn one_by_one() -> UpdateStrategy {
     UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Count(1) }
 }
 
 fn update(node: &Node, ignored: &mut Ignored) -> Result<UpdateStrategy, ReadError> {
-    let at_a_time = read(node, "parallelism", replica_count)?.unwrap_or(1);
-    let portion = if at_a_time == 0 { Portion::Percent(100) } else { Portion::Count(at_a_time) };
-    let start_first = read(node, "order", |it| one_of(it, &[("stop-first", false), ("start-first", true)]))?;
+    let parallelism = read(node, "parallelism", replica_count)?.unwrap_or(1);
+    let portion = if parallelism == 0 { Portion::Percent(100) } else { Portion::Count(parallelism) };
+    let start_first = read(node, "order", |value| one_of(value, &[("stop-first", false), ("start-first", true)]))?;
     note_unused_keys(node, &["parallelism", "order"], "deploy.update_config", ignored)?;
     Ok(if start_first.unwrap_or(false) {
         UpdateStrategy { surge: portion, unavailable: Portion::Count(0) }
@@ -141,7 +141,7 @@ fn update(node: &Node, ignored: &mut Ignored) -> Result<UpdateStrategy, ReadErro
 
 fn placement(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored) -> Result<(), ReadError> {
     let constraints = match field(node, "constraints") {
-        // `disktype: ssd`, as the specification had it, too.
+        // The specification once also allowed a map, such as `disktype: ssd`.
         Some(map @ Node { value: Value::Map(_), .. }) => {
             let pairs = labels(map).map_err(|error| error.within("constraints"))?;
             pairs.into_iter().map(|(key, value)| format!("{key}=={value}")).collect()
@@ -159,22 +159,21 @@ fn placement(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored) -> Resu
         let unsatisfied = Unsatisfied::ScheduleAnyway;
         spec.spread.push(Spread { topology: label_of(&label), unsatisfied, ..Spread::default() });
     }
-    if let Some(most) = read(node, "max_replicas_per_node", replica_count)?.filter(|most| *most > 0) {
-        let min_domains = Some(spec.replicas.div_ceil(most).max(1));
-        spec.spread.push(Spread { max_skew: most, min_domains, ..Spread::default() });
+    if let Some(max) = read(node, "max_replicas_per_node", replica_count)?.filter(|max| *max > 0) {
+        let min_domains = Some(spec.replicas.div_ceil(max).max(1));
+        spec.spread.push(Spread { max_skew: max, min_domains, ..Spread::default() });
     }
     note_unused_keys(node, &["constraints", "preferences", "max_replicas_per_node"], "deploy.placement", ignored)
 }
 
-/// Lets no node have more containers than `max_replicas_per_node`. With more places than there are `nodes`, the fewest of
-/// one place counts as 0, and none may have more than that and `max_skew`.
+/// Enforces `max_replicas_per_node` through the spread constraint. If `min_domains` exceeds the number of `nodes`, the global minimum counts as 0, so no node may have more than `max_skew` containers.
 pub(super) fn cap_replicas_per_node(spec: &mut ServiceSpec, nodes: u16) {
     for spread in spec.spread.iter_mut().filter(|spread| spread.unsatisfied == Unsatisfied::DoNotSchedule) {
         spread.min_domains = Some(nodes.saturating_add(1));
     }
 }
 
-/// A constraint such as `node.labels.zone == a`.
+/// Parses a placement constraint such as `node.labels.zone == a`.
 fn expression(constraint: &str) -> Option<Expression> {
     let (key, operator, value) = match constraint.split_once("!=") {
         Some((key, value)) => (key, Operator::NotIn, value),
@@ -196,7 +195,7 @@ fn expression(constraint: &str) -> Option<Expression> {
 const OS: &str = "kubernetes.io/os";
 const ARCH: &str = "kubernetes.io/arch";
 
-/// The label that a node has for what Docker calls `key`.
+/// Returns the node label that corresponds to Docker's constraint key `key`.
 fn label_of(key: &str) -> String {
     let label = match key {
         "node.hostname" => HOSTNAME,

@@ -1,21 +1,20 @@
 //! `.env` files: a line `NAME=value` for each variable.
 //!
-//! Values may stand in single quotes (nothing in them means anything), in double quotes (with variables and `\n`), or in
-//! none, where ` #` begins a comment; quoted ones may go over several lines.
+//! A value may be single-quoted (literal), double-quoted (with variables and escapes such as `\n`) or unquoted, in which case ` #` begins a comment. Quoted values may span several lines.
 
 /// A variable of a `.env` file.
 #[derive(Debug, PartialEq)]
 pub(super) struct Line<'t> {
     pub name: &'t str,
     pub value: String,
-    /// Whether variables in the value stay as they are.
+    /// Whether the value is exempt from variable interpolation.
     pub literal: bool,
 }
 
-/// Every variable of the text, and the number of the first line that is none.
+/// Parses a `.env` file. Returns its variables and the number of the first invalid line, if any.
 pub(super) fn lines(text: &str) -> (Vec<Line<'_>>, Option<usize>) {
     let mut lines = Vec::new();
-    let mut wrong = None;
+    let mut first_invalid = None;
     let mut rest = text;
     while !rest.is_empty() {
         let (line, after) = rest.split_once('\n').unwrap_or((rest, ""));
@@ -26,13 +25,13 @@ pub(super) fn lines(text: &str) -> (Vec<Line<'_>>, Option<usize>) {
             continue;
         }
         let line = line.strip_prefix("export ").unwrap_or(line);
-        // `NAME: value` is taken, too; a name alone says nothing of its value.
+        // `NAME: value` is also accepted. A name without a value is skipped.
         let (name, value) = match line.split_once(['=', ':']) {
             Some((name, value)) => (name.trim(), Some(value.trim_start_matches([' ', '\t']))),
             None => (line.trim(), None),
         };
         if name.is_empty() || !name.chars().all(|c| c.is_ascii_alphanumeric() || "_.-".contains(c)) {
-            wrong = wrong.or(Some(begin));
+            first_invalid = first_invalid.or(Some(begin));
             continue;
         }
         let Some(value) = value else { continue };
@@ -40,40 +39,40 @@ pub(super) fn lines(text: &str) -> (Vec<Line<'_>>, Option<usize>) {
         let quote = value.chars().next().filter(|first| "'\"".contains(*first));
         match quote.and_then(|quote| Some((quote, quoted(&text[start..], quote)?))) {
             Some((quote, (value, length))) => {
-                // What follows the closing quote in its line is a comment.
+                // The rest of the line after the closing quote is a comment.
                 rest = text[start + length..].split_once('\n').map_or("", |(_, after)| after);
                 lines.push(Line { name, value, literal: quote == '\'' });
             }
             None => lines.push(Line { name, value: strip_comment(value).to_owned(), literal: false }),
         }
     }
-    (lines, wrong.map(|begin| text[..begin].matches('\n').count() + 1))
+    (lines, first_invalid.map(|begin| text[..begin].matches('\n').count() + 1))
 }
 
-/// A value without quotes: up to a comment.
+/// Removes a trailing comment from an unquoted value.
 fn strip_comment(value: &str) -> &str {
     let end = value.find(" #").or_else(|| value.find("\t#")).unwrap_or(value.len());
     if value.starts_with('#') { "" } else { value[..end].trim_end() }
 }
 
-/// What stands before the closing quote, and how long that is with the quote; `None` where it is not closed.
+/// Returns the unescaped text before the closing `quote` and the number of bytes consumed, including the quote. Returns `None` if the quote is not closed.
 fn quoted(text: &str, quote: char) -> Option<(String, usize)> {
     let mut value = String::new();
-    let mut letters = text.char_indices();
-    while let Some((place, letter)) = letters.next() {
-        match letter {
-            letter if letter == quote => return Some((value, place + 1)),
-            '\\' => match letters.next()?.1 {
+    let mut chars = text.char_indices();
+    while let Some((offset, ch)) = chars.next() {
+        match ch {
+            ch if ch == quote => return Some((value, offset + 1)),
+            '\\' => match chars.next()?.1 {
                 next if next == quote => value.push(next),
                 'n' if quote == '"' => value.push('\n'),
                 'r' if quote == '"' => value.push('\r'),
                 't' if quote == '"' => value.push('\t'),
                 '\\' if quote == '"' => value.push('\\'),
-                // A dollar that stands for itself.
+                // `$$` becomes a literal dollar sign during interpolation.
                 '$' if quote == '"' => value.push_str("$$"),
                 next => value.extend(['\\', next]),
             },
-            letter => value.push(letter),
+            ch => value.push(ch),
         }
     }
     None
@@ -100,14 +99,14 @@ mod tests {
             ("J", "", false),
             ("K", "a=b", false),
         ];
-        let (found, wrong) = lines(text);
-        let found: Vec<_> = found.iter().map(|it| (it.name, it.value.as_str(), it.literal)).collect();
+        let (found, first_invalid) = lines(text);
+        let found: Vec<_> = found.iter().map(|line| (line.name, line.value.as_str(), line.literal)).collect();
         assert_eq!(found, expected.to_vec());
-        assert_eq!(wrong, Some(15));
+        assert_eq!(first_invalid, Some(15));
     }
 
     #[test]
-    fn many_open_quotes_take_no_long_time() {
+    fn many_unclosed_quotes_parse_quickly() {
         assert_eq!(lines(&"A=\"\n".repeat(100_001)).0.len(), 50_001);
     }
 }

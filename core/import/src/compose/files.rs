@@ -7,19 +7,19 @@ use switchyard_base::hint::short;
 use switchyard_base::yaml::{self, Mark, Node, Pair, ReadError, Value};
 use switchyard_scenario::{ScenarioError, TEXT_LIMIT, repair_yaml};
 
-/// The most files that are read for one.
+/// The maximum number of files parsed for one import.
 const FILES_MAX: usize = 200;
-/// A mark of another file has this, times the file's number, in its line: texts have fewer lines than that.
+/// The stride that encodes a file's index in a source position: `Mark::line` is offset by the index times this value. No file has this many lines.
 const LINES_PER_FILE: u32 = 1 << 24;
 
-/// What has been read so far for one Compose file, and what is to be told of it.
+/// The files read so far for one Compose import, and the notes for the user.
 pub(super) struct Files<'b> {
     loader: FileLoader<'b>,
-    /// By their numbers; the first is the one that names the others.
+    /// The paths of the parsed files, by file index. The first is the root file.
     names: Vec<String>,
-    /// How many bytes may still be read.
+    /// The number of bytes that may still be read.
     bytes_left: usize,
-    /// Whether a file with services was not there.
+    /// Whether an included file was not found.
     pub has_missing_file: bool,
     pub ignored: Ignored,
 }
@@ -29,81 +29,81 @@ impl<'b> Files<'b> {
         Self { loader, names: Vec::new(), bytes_left: TEXT_LIMIT, has_missing_file: false, ignored: Ignored::default() }
     }
 
-    /// The text of the file at `path`, seen from the first one; `None` where there is none.
+    /// Returns the text of the file at `path`, relative to the root file, or `None` if it is not available.
     pub fn text(&mut self, path: &str, mark: Mark) -> Result<Option<String>, ReadError> {
-        let is_beside = !path.starts_with(['/', '\\', '~']) && !path.contains(':');
-        let Some(bytes) = is_beside.then(|| (self.loader)(path)).flatten() else { return Ok(None) };
-        let read = text(&bytes).map_err(|error| ReadError::at(mark, format!("{}: {error}", short(path))))?;
+        let is_relative = !path.starts_with(['/', '\\', '~']) && !path.contains(':');
+        let Some(bytes) = is_relative.then(|| (self.loader)(path)).flatten() else { return Ok(None) };
+        let decoded = text(&bytes).map_err(|error| ReadError::at(mark, format!("{}: {error}", short(path))))?;
         self.bytes_left = self.bytes_left.checked_sub(bytes.len()).ok_or_else(|| {
             ReadError::at(mark, format!("the files named here have more than {} MB in all", TEXT_LIMIT / 1_000_000))
         })?;
-        Ok(Some(read.into_owned()))
+        Ok(Some(decoded.into_owned()))
     }
 
-    /// The same for a file in YAML, mended as the first one is.
+    /// Loads a YAML file like `text`, and applies `repair_yaml` as for the root file.
     pub fn yaml(&mut self, path: &str, mark: Mark) -> Result<Option<String>, ReadError> {
         Ok(self.text(path, mark)?.map(|text| repair_yaml(&text).into_owned()))
     }
 
-    /// The documents of a file, each value marked with the file's number.
+    /// Parses the YAML documents of a file, and encodes the file's index in the position of each value.
     pub fn parse<'t>(&mut self, path: &str, text: &'t str) -> Result<Vec<Node<'t>>, ReadError> {
         let file = self.names.len() as u32;
         if self.names.len() == FILES_MAX {
             return Err(ReadError::unlocated(format!("more than {FILES_MAX} files are named here")));
         }
         self.names.push(path.to_owned());
-        let numbered = |mark: Mark| Mark { line: mark.line + file * LINES_PER_FILE, ..mark };
+        let with_file_index = |mark: Mark| Mark { line: mark.line + file * LINES_PER_FILE, ..mark };
         let mut documents = yaml::documents(text).map_err(|error| {
             let ScenarioError { line, column, path, mut message } = error.into();
             if text.lines().any(is_template_line) {
                 message =
                     format!("this is a template for a Compose file, with {{{{ }}}} or {{% %}} to fill in: {message}");
             }
-            let error = ReadError::at(numbered(Mark { line, column }), message);
+            let error = ReadError::at(with_file_index(Mark { line, column }), message);
             if path.is_empty() { error } else { error.within(&path) }
         })?;
         if file > 0 {
-            documents.iter_mut().for_each(|document| renumber(document, &numbered));
+            documents.iter_mut().for_each(|document| renumber(document, &with_file_index));
         }
         Ok(documents)
     }
 
-    /// An error with the name of its file, if that is not the first one.
+    /// Decodes the line number of `error` and adds its file name, unless it is in the root file.
     pub fn locate_error(&self, error: ScenarioError) -> ScenarioError {
         let file = (error.line / LINES_PER_FILE) as usize;
         if file == 0 {
             return error;
         }
-        let there = ScenarioError { line: error.line % LINES_PER_FILE, ..error };
-        ScenarioError::without_position(format!("{}, {there}", short(&self.names[file])))
+        let local_error = ScenarioError { line: error.line % LINES_PER_FILE, ..error };
+        ScenarioError::without_position(format!("{}, {local_error}", short(&self.names[file])))
     }
 }
 
-/// Whether a line is for a program that makes files of templates: such a value without quotes is no YAML.
+/// Returns whether `line` has unquoted template syntax (`{{` or `{%`), which is not valid YAML.
 fn is_template_line(line: &str) -> bool {
     line.trim_start().starts_with("{%") || line.contains(": {{") || line.contains("- {{")
 }
 
-/// Whether two values come from the same file.
-pub(super) fn is_same_file(one: Mark, other: Mark) -> bool {
-    one.line / LINES_PER_FILE == other.line / LINES_PER_FILE
+/// Returns whether two source positions are in the same file.
+pub(super) fn is_same_file(left: Mark, right: Mark) -> bool {
+    left.line / LINES_PER_FILE == right.line / LINES_PER_FILE
 }
 
-fn renumber(node: &mut Node, numbered: &dyn Fn(Mark) -> Mark) {
-    node.mark = numbered(node.mark);
+fn renumber(node: &mut Node, with_file_index: &dyn Fn(Mark) -> Mark) {
+    node.mark = with_file_index(node.mark);
     match &mut node.value {
-        Value::List(items) => items.iter_mut().for_each(|item| renumber(item, numbered)),
+        Value::List(items) => items.iter_mut().for_each(|item| renumber(item, with_file_index)),
         Value::Map(pairs) => {
             for pair in pairs {
-                pair.key_mark = numbered(pair.key_mark);
-                renumber(&mut pair.node, numbered);
+                pair.key_mark = with_file_index(pair.key_mark);
+                renumber(&mut pair.node, with_file_index);
             }
         }
         _ => {}
     }
 }
 
-/// The same, apart from the text that it was read from.
+/// Converts `node` into a tree that does not borrow from the source text.
 pub(super) fn owned(node: Node<'_>) -> Node<'static> {
     let text = |text: Cow<'_, str>| Cow::Owned(text.into_owned());
     let value = match node.value {
@@ -122,25 +122,25 @@ pub(super) fn owned(node: Node<'_>) -> Node<'static> {
     Node { mark: node.mark, value }
 }
 
-/// The folder that a file is in, seen from where its path begins; empty for that one itself.
+/// Returns the directory part of `path`, which is empty for a bare file name.
 pub(super) fn folder(path: &str) -> &str {
     path.rsplit_once('/').map_or("", |(folder, _)| folder)
 }
 
-/// `path` as it is seen from where `folder` is, without detours.
+/// Joins `path` to `folder` and resolves `.` and `..`. Absolute paths and URLs are returned unchanged.
 pub(super) fn join(folder: &str, path: &str) -> String {
     if path.starts_with(['/', '~']) || path.contains(':') {
         return path.to_owned();
     }
-    let mut steps: Vec<&str> = Vec::new();
-    for step in folder.split('/').chain(path.split('/')) {
-        match step {
+    let mut components: Vec<&str> = Vec::new();
+    for component in folder.split('/').chain(path.split('/')) {
+        match component {
             "" | "." => {}
-            ".." if steps.last().is_some_and(|last| *last != "..") => drop(steps.pop()),
-            step => steps.push(step),
+            ".." if components.last().is_some_and(|last| *last != "..") => drop(components.pop()),
+            component => components.push(component),
         }
     }
-    steps.join("/")
+    components.join("/")
 }
 
 #[cfg(test)]
@@ -148,7 +148,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn paths_are_seen_from_the_first_file() {
+    fn join_resolves_relative_paths() {
         for (folder, path, joined) in [
             ("", "./a.yaml", "a.yaml"),
             ("x/y", "../a.yaml", "x/a.yaml"),

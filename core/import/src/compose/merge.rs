@@ -1,7 +1,6 @@
 //! Merge rules of Compose, for `extends` and for override files.
 //!
-//! Maps are merged, lists follow one another, and anything else takes the place of what was there. A value with the tag
-//! `!override` does so whatever it is, and one with `!reset` takes away what was there.
+//! Maps are merged, lists are concatenated, and any other value replaces the base value. A value tagged `!override` always replaces the base value, and `!reset` removes it.
 
 use std::borrow::Cow;
 use switchyard_base::yaml::{Node, Pair, Value};
@@ -9,41 +8,41 @@ use switchyard_base::yaml::{Node, Pair, Value};
 /// Lists that are replaced as a whole.
 const REPLACED: [&str; 3] = ["command", "entrypoint", "test"];
 
-/// The most entries of a list that is merged as a map: its keys are compared with each other.
+/// The maximum number of list entries converted to a map for merging. The conversion takes quadratic time.
 const ENTRIES_MAX: usize = 512;
 
-/// Puts `over` above `base`.
-pub(super) fn merge<'a>(base: &mut Node<'a>, over: &Node<'a>) {
-    match (&mut base.value, &over.value) {
-        // What says nothing changes nothing.
+/// Merges `overlay` into `base`. The values of `overlay` take precedence.
+pub(super) fn merge<'a>(base: &mut Node<'a>, overlay: &Node<'a>) {
+    match (&mut base.value, &overlay.value) {
+        // A null value leaves the base unchanged.
         (_, Value::Null) => {}
-        (Value::Map(base), Value::Map(over)) => over.iter().for_each(|pair| merge_pair(base, pair)),
-        (Value::List(base), Value::List(over)) => base.extend(over.iter().cloned()),
-        _ => *base = over.clone(),
+        (Value::Map(base), Value::Map(overlay)) => overlay.iter().for_each(|pair| merge_pair(base, pair)),
+        (Value::List(base), Value::List(overlay)) => base.extend(overlay.iter().cloned()),
+        _ => *base = overlay.clone(),
     }
 }
 
-fn merge_pair<'a>(base: &mut Vec<Pair<'a>>, over: &Pair<'a>) {
-    let Some(known) = base.iter_mut().find(|known| known.key == over.key) else {
-        base.push(over.clone());
+fn merge_pair<'a>(base: &mut Vec<Pair<'a>>, overlay: &Pair<'a>) {
+    let Some(existing) = base.iter_mut().find(|existing| existing.key == overlay.key) else {
+        base.push(overlay.clone());
         return;
     };
-    if REPLACED.contains(&over.key.as_ref()) || tag(&over.node).is_some() {
-        known.node = over.node.clone();
+    if REPLACED.contains(&overlay.key.as_ref()) || tag(&overlay.node).is_some() {
+        existing.node = overlay.node.clone();
         return;
     }
     let is_list = |node: &Node| matches!(node.value, Value::List(_));
-    if is_list(&known.node) == is_list(&over.node) {
-        merge(&mut known.node, &over.node);
+    if is_list(&existing.node) == is_list(&overlay.node) {
+        merge(&mut existing.node, &overlay.node);
     } else {
-        let mut node = over.node.clone();
-        as_map(&over.key, &mut known.node);
-        as_map(&over.key, &mut node);
-        merge(&mut known.node, &node);
+        let mut node = overlay.node.clone();
+        as_map(&overlay.key, &mut existing.node);
+        as_map(&overlay.key, &mut node);
+        merge(&mut existing.node, &node);
     }
 }
 
-/// The tag of a value about merging, which stands there as the only key of a map, and the value.
+/// Returns the merge tag (`!reset` or `!override`) of `node` with its value. The parser represents a tag as the only key of a map.
 fn tag<'n, 'a>(node: &'n Node<'a>) -> Option<&'n Pair<'a>> {
     match &node.value {
         Value::Map(pairs) if pairs.len() == 1 => {
@@ -53,7 +52,7 @@ fn tag<'n, 'a>(node: &'n Node<'a>) -> Option<&'n Pair<'a>> {
     }
 }
 
-/// Takes the tags about merging away once everything is merged, and what they reset.
+/// Removes the merge tags, and the values tagged `!reset`. Call it after all merging.
 pub(super) fn strip_merge_tags(node: &mut Node) {
     if let Some(Pair { key, node: inner, .. }) = tag(node) {
         *node = match key.as_ref() {
@@ -75,21 +74,21 @@ pub(super) fn strip_merge_tags(node: &mut Node) {
     }
 }
 
-/// A list of names or of `key=value` as the map that says the same: some parts of a service may be either.
+/// Converts a list of names or `key=value` entries to the equivalent map. Some service settings allow both forms.
 fn as_map(key: &str, node: &mut Node) {
     let Value::List(items) = &node.value else { return };
     let mut pairs: Vec<Pair> = Vec::new();
     for item in items.iter().take(ENTRIES_MAX) {
-        let (mark, Value::Text(word)) = (item.mark, &item.value) else { return };
+        let (mark, Value::Text(entry)) = (item.mark, &item.value) else { return };
         let text = |text: &str| Value::Text(Cow::Owned(text.to_owned()));
-        let (name, value) = match word.split_once('=') {
+        let (name, value) = match entry.split_once('=') {
             Some((name, value)) => (name, text(value)),
             None if key == "depends_on" => {
                 let started = Node { mark, value: text("service_started") };
                 let condition = Pair { key: Cow::Borrowed("condition"), key_mark: mark, node: started };
-                (word.as_ref(), Value::Map(vec![condition]))
+                (entry.as_ref(), Value::Map(vec![condition]))
             }
-            None => (word.as_ref(), Value::Null),
+            None => (entry.as_ref(), Value::Null),
         };
         pairs.retain(|pair| pair.key != name);
         pairs.push(Pair { key: Cow::Owned(name.to_owned()), key_mark: mark, node: Node { mark, value } });
@@ -97,7 +96,7 @@ fn as_map(key: &str, node: &mut Node) {
     node.value = Value::Map(pairs);
 }
 
-/// How many values there are.
+/// Returns the number of values in the tree, including `node` itself.
 pub(super) fn value_count(node: &Node) -> usize {
     1 + match &node.value {
         Value::List(items) => items.iter().map(value_count).sum(),

@@ -1,17 +1,15 @@
 //! Profiles: services that start only when one of their profiles is active.
 //!
-//! `docker compose up` starts the services without profiles, and those of the profiles in `COMPOSE_PROFILES`. It refuses a
-//! file in which one of them needs a service that does not start; here that one starts too, and so do the services of the
-//! first profile where every service has some: a picture of nothing helps little.
+//! `docker compose up` starts the services without profiles and those of the profiles in `COMPOSE_PROFILES`. It rejects a file in which one of them depends on an inactive service; this importer starts that dependency instead. If no service would start, the first profile is activated, because an empty simulation is of little use.
 
 use super::Service;
 use crate::tree::Ignored;
 use std::collections::BTreeSet;
 use switchyard_scenario::ServiceKind;
 
-/// Leaves services of profiles that are not active without containers.
+/// Scales the services of inactive profiles to zero replicas. `active` is a comma-separated list of profiles.
 pub(super) fn apply_profiles(services: &mut [Service], active: &str, ignored: &mut Ignored) {
-    // Without any, the one without a name is active: a file may say so of what starts unless another one is chosen.
+    // An empty list activates the profile named "", which files use for services that start unless another profile is chosen.
     let mut active: BTreeSet<&str> = active.split(',').map(str::trim).collect();
     let starts = |service: &Service, active: &BTreeSet<&str>| {
         let is_active = |profile: &String| active.contains(profile.as_str()) || active.contains("*");
@@ -23,10 +21,10 @@ pub(super) fn apply_profiles(services: &mut [Service], active: &str, ignored: &m
         active.insert(first);
     }
     let mut started: Vec<bool> = services.iter().map(|service| starts(service, &active)).collect();
-    // What a service needs starts with it.
-    let mut open: Vec<usize> = (0..services.len()).filter(|place| started[*place]).collect();
-    while let Some(place) = open.pop() {
-        let Service { spec, optional, .. } = &services[place];
+    // Start the required dependencies too, transitively.
+    let mut pending: Vec<usize> = (0..services.len()).filter(|index| started[*index]).collect();
+    while let Some(index) = pending.pop() {
+        let Service { spec, optional, .. } = &services[index];
         for name in spec.depends_on.keys().filter(|name| !optional.contains(*name)) {
             let Some(other) = services.iter().position(|other| other.spec.name == *name) else { continue };
             if !std::mem::replace(&mut started[other], true) {
@@ -34,19 +32,19 @@ pub(super) fn apply_profiles(services: &mut [Service], active: &str, ignored: &m
                     "{name} belongs to a profile that is not active, and starts as {} needs it",
                     spec.name
                 ));
-                open.push(other);
+                pending.push(other);
             }
         }
     }
-    let left_out: BTreeSet<String> =
-        services.iter().zip(&started).filter(|(_, started)| !**started).map(|(it, _)| it.spec.name.clone()).collect();
+    let inactive: BTreeSet<String> =
+        services.iter().zip(&started).filter(|(_, started)| !**started).map(|(service, _)| service.spec.name.clone()).collect();
     for (service, started) in services.iter_mut().zip(started) {
         if started {
-            service.spec.depends_on.retain(|name, _| !left_out.contains(name));
+            service.spec.depends_on.retain(|name, _| !inactive.contains(name));
         } else {
             service.spec.replicas = 0;
             if service.spec.kind == ServiceKind::Daemon {
-                // A daemon is on each node, whatever is said.
+                // A daemon would run on every node regardless of `replicas`.
                 service.spec.kind = ServiceKind::Service;
             }
             let name = &service.spec.name;

@@ -12,67 +12,65 @@ use switchyard_base::hint::short;
 use switchyard_base::yaml::{Mark, Node, Pair, ReadError, Value};
 use switchyard_scenario::SERVICES;
 
-/// How deep files may include each other.
+/// The maximum nesting depth of `include`.
 const DEPTH_MAX: usize = 16;
 
-/// Files that go above the first one by their names alone: the first of them that is there.
+/// The override files that Compose applies automatically. Only the first one found is used.
 const OVERRIDES: [&str; 4] =
     ["compose.override.yml", "compose.override.yaml", "docker-compose.override.yml", "docker-compose.override.yaml"];
 
 /// Files that have a folder and variables in common.
 #[derive(Default)]
 pub(super) struct Project {
-    /// Where relative paths begin, seen from the first file.
+    /// The base directory for relative paths, itself relative to the root file.
     folder: String,
     pub variables: Variables,
-    /// The files that led here by `include`, the first one first.
+    /// The chain of files that led to this project through `include`, starting with the root file.
     chain: Vec<String>,
-    /// Files with services that others extend.
+    /// A cache of the files named by `extends`, by path. `None` marks a missing file.
     extended_files: BTreeMap<String, Option<Rc<Node<'static>>>>,
 }
 
 impl Project {
-    /// The project of the first file, with its `.env`.
+    /// Creates the project of the root file and loads its `.env`.
     pub fn for_root_file(name: &str, files: &mut Files) -> Result<Self, ReadError> {
         let mut project = Self { chain: vec![name.to_owned()], ..Self::default() };
         project.load_env_file(".env", Mark::default(), files)?;
         Ok(project)
     }
 
-    /// What the first file says, with all that it leads to. One that has the name which `docker compose up` looks for is
-    /// read with what overrides it, as there.
+    /// Reads the root file and all the files that it refers to. If it has one of the default names of `docker compose up`, its override file is applied too, as Docker does.
     pub fn read_root_file<'t>(&mut self, name: &str, text: &'t str, files: &mut Files) -> Result<Node<'t>, ReadError> {
         let mut root = self.read(name, text, files)?;
-        let is_usual = ["compose", "docker-compose"]
+        let has_default_name = ["compose", "docker-compose"]
             .iter()
-            .any(|stem| name.strip_prefix(stem).is_some_and(|ending| [".yaml", ".yml"].contains(&ending)));
-        for over in OVERRIDES.iter().filter(|_| is_usual) {
-            if let Some(text) = files.yaml(over, root.mark)? {
-                merge(&mut root, &owned(self.read(over, &text, files)?));
-                files.ignored.add(format!("{over} was found too: it overrides {name}"));
+            .any(|stem| name.strip_prefix(stem).is_some_and(|extension| [".yaml", ".yml"].contains(&extension)));
+        for override_name in OVERRIDES.iter().filter(|_| has_default_name) {
+            if let Some(text) = files.yaml(override_name, root.mark)? {
+                merge(&mut root, &owned(self.read(override_name, &text, files)?));
+                files.ignored.add(format!("{override_name} was found too: it overrides {name}"));
                 break;
             }
         }
         Ok(root)
     }
 
-    /// What a file says, with all that it extends and includes.
+    /// Parses a file and resolves its `extends` and `include`.
     pub fn read<'t>(&mut self, path: &str, text: &'t str, files: &mut Files) -> Result<Node<'t>, ReadError> {
-        let mut whole: Option<Node<'t>> = None;
+        let mut merged: Option<Node<'t>> = None;
         for mut document in files.parse(path, text)? {
             self.prepare(&mut document)?;
             extends::resolve(&mut document, path, self, files)?;
             self.include(&mut document, files)?;
-            match &mut whole {
-                Some(whole) => merge(whole, &document),
-                None => whole = Some(document),
+            match &mut merged {
+                Some(merged) => merge(merged, &document),
+                None => merged = Some(document),
             }
         }
-        whole.ok_or_else(|| ReadError::unlocated("there is nothing here"))
+        merged.ok_or_else(|| ReadError::unlocated("there is nothing here"))
     }
 
-    /// Puts the services of a file of the first version where later ones have them, and variables in their places. Labels
-    /// stay as they are written: nothing here depends on them, and what comes from a `.env` may be secret.
+    /// Moves the top-level services of a version 1 file under `services`, and interpolates variables. Labels are not interpolated: the simulation does not depend on them, and values from `.env` may be secret.
     fn prepare(&mut self, root: &mut Node) -> Result<(), ReadError> {
         if is_first_version(root) {
             let services = Node { mark: root.mark, value: std::mem::replace(&mut root.value, Value::Null) };
@@ -82,27 +80,27 @@ impl Project {
         if let Some(name) = field(root, "name").and_then(|name| text(name).ok()).filter(|name| !name.contains('$')) {
             self.variables.set("COMPOSE_PROJECT_NAME", name);
         }
-        let written: Vec<_> =
+        let raw_labels: Vec<_> =
             labels(root).into_iter().map(|labels| std::mem::replace(&mut labels.value, Value::Null)).collect();
         self.variables.substitute(root)?;
-        labels(root).into_iter().zip(written).for_each(|(labels, written)| labels.value = written);
+        labels(root).into_iter().zip(raw_labels).for_each(|(labels, raw_labels)| labels.value = raw_labels);
         Ok(())
     }
 
-    /// The folder from which a file names others that it extends.
+    /// Returns the directory against which the `extends` paths in the file at `path` are resolved.
     pub fn folder_of<'p>(&'p self, path: &'p str) -> &'p str {
         if self.extended_files.contains_key(path) { folder(path) } else { &self.folder }
     }
 
-    /// Another file, for a service of it that is extended; `None` where there is none.
+    /// Loads and caches a file named by `extends`. Returns `None` if it is missing or empty.
     pub fn load_extended_file(
         &mut self,
         path: &str,
         mark: Mark,
         files: &mut Files,
     ) -> Result<Option<Rc<Node<'static>>>, ReadError> {
-        if let Some(known) = self.extended_files.get(path) {
-            return Ok(known.clone());
+        if let Some(cached) = self.extended_files.get(path) {
+            return Ok(cached.clone());
         }
         let found = match files.yaml(path, mark)? {
             Some(text) => {
@@ -116,27 +114,27 @@ impl Project {
         Ok(found)
     }
 
-    /// Adds the services of the files that `root` includes. What `root` says of them itself goes above.
+    /// Adds the services of the files that `root` includes. Settings in `root` override the included ones.
     fn include(&mut self, root: &mut Node, files: &mut Files) -> Result<(), ReadError> {
         let Some(list) = field(root, "include") else { return Ok(()) };
         let listed = match &list.value {
             Value::List(items) => items.clone(),
             _ => vec![list.clone()],
         };
-        for (place, entry) in listed.iter().enumerate() {
-            let within = |error: ReadError| error.within_list(place).within("include");
+        for (index, entry) in listed.iter().enumerate() {
+            let within = |error: ReadError| error.within_list(index).within("include");
             let entry = Entry::read(entry).map_err(within)?;
-            if let Some(there) = self.read_included(&entry, files)? {
-                add_services(root, there);
+            if let Some(included) = self.read_included(&entry, files)? {
+                add_services(root, included);
             }
-            if root.get("services").and_then(|node| entries(node).ok()).is_some_and(|all| all.len() > SERVICES) {
+            if root.get("services").and_then(|node| entries(node).ok()).is_some_and(|services| services.len() > SERVICES) {
                 return Err(ReadError::at(entry.mark, format!("more than {SERVICES} services in all")));
             }
         }
         Ok(())
     }
 
-    /// The files of one entry of `include` as one, as far as they are there.
+    /// Reads and merges the files of one `include` entry. Missing files are skipped with a note.
     fn read_included(&mut self, entry: &Entry, files: &mut Files) -> Result<Option<Node<'static>>, ReadError> {
         let paths: Vec<_> = entry.paths.iter().map(|path| join(&self.folder, path)).collect();
         let Some(first) = paths.first() else { return Ok(None) };
@@ -146,8 +144,8 @@ impl Project {
             chain: self.chain.clone(),
             extended_files: BTreeMap::new(),
         };
-        if let Some(place) = project.chain.iter().position(|file| file == first) {
-            let names: Vec<_> = project.chain[place..].iter().chain([first]).map(|name| short(name)).collect();
+        if let Some(index) = project.chain.iter().position(|file| file == first) {
+            let names: Vec<_> = project.chain[index..].iter().chain([first]).map(|name| short(name)).collect();
             return Err(ReadError::at(entry.mark, format!("files include each other: {}", names.join(" → "))));
         }
         project.chain.push(first.clone());
@@ -155,9 +153,10 @@ impl Project {
             return Err(ReadError::at(entry.mark, format!("more than {DEPTH_MAX} files include one another")));
         }
         if entry.variables.is_empty() {
-            drop(project.load_env_file(&join(&project.folder, ".env"), entry.mark, files)?)
+            // The default `.env` is optional, so its absence needs no note.
+project.load_env_file(&join(&project.folder, ".env"), entry.mark, files)?;
         } else {
-            // Of two files the last counts, and what has a value keeps it.
+            // The last file takes precedence. A variable keeps its first value, so load the files in reverse.
             for path in entry.variables.iter().rev().filter(|path| *path != "/dev/null") {
                 let path = join(&self.folder, path);
                 if !project.load_env_file(&path, entry.mark, files)? {
@@ -165,24 +164,24 @@ impl Project {
                 }
             }
         }
-        let mut whole: Option<Node> = None;
+        let mut merged: Option<Node> = None;
         for path in &paths {
             let Some(text) = files.yaml(path, entry.mark)? else {
                 files.has_missing_file = true;
                 files.ignored.add(format!("{} is included but missing: its services are left out", short(path)));
                 continue;
             };
-            let there = owned(project.read(path, &text, files)?);
-            match &mut whole {
-                Some(whole) => merge(whole, &there),
-                None => whole = Some(there),
+            let included = owned(project.read(path, &text, files)?);
+            match &mut merged {
+                Some(merged) => merge(merged, &included),
+                None => merged = Some(included),
             }
         }
         self.variables.merge_lookups(project.variables);
-        Ok(whole)
+        Ok(merged)
     }
 
-    /// Sets variables from a file, if it is there.
+    /// Loads variables from the env file at `path`. Returns whether the file exists.
     fn load_env_file(&mut self, path: &str, mark: Mark, files: &mut Files) -> Result<bool, ReadError> {
         let text = files.text(path, mark)?;
         if let Some(text) = &text {
@@ -195,21 +194,21 @@ impl Project {
 /// One entry of `include`.
 struct Entry {
     mark: Mark,
-    /// A file, and those that go above it.
+    /// The path of the included file, followed by those of its override files.
     paths: Vec<String>,
     folder: Option<String>,
-    /// Files with variables.
-    variables: Vec<String>,
+    /// The paths listed under `env_file`.
+    /*>>env_files*/ variables: Vec<String>,
 }
 
 impl Entry {
     fn read(node: &Node) -> Result<Self, ReadError> {
-        let several = |node: &Node| match node.value {
+        let read_paths = |node: &Node| match node.value {
             Value::List(_) => read_each(node, text),
             _ => text(node).map(|path| vec![path]),
         };
         let part = |key: &str| match field(node, key) {
-            Some(part) => several(part).map_err(|error| error.within(key)),
+            Some(part) => read_paths(part).map_err(|error| error.within(key)),
             None => Ok(Vec::new()),
         };
         let mark = node.mark;
@@ -226,33 +225,33 @@ impl Entry {
     }
 }
 
-/// Adds services to those of `root`, below what it says of them.
-fn add_services<'a>(root: &mut Node<'a>, there: Node<'static>) {
-    let Value::Map(more) = there.value else { return };
-    let Some(more) = more.into_iter().find(|pair| pair.key == "services") else { return };
+/// Adds the services of `included` to `root`. Settings in `root` take precedence.
+fn add_services<'a>(root: &mut Node<'a>, included: Node<'static>) {
+    let Value::Map(additions) = included.value else { return };
+    let Some(additions) = additions.into_iter().find(|pair| pair.key == "services") else { return };
     let Value::Map(pairs) = &mut root.value else { return };
-    let Some(own) = pairs.iter_mut().find(|pair| pair.key == "services") else {
-        pairs.push(more);
+    let Some(services) = pairs.iter_mut().find(|pair| pair.key == "services") else {
+        pairs.push(additions);
         return;
     };
-    match (&mut own.node.value, more.node.value) {
-        (Value::Map(own), Value::Map(more)) => {
-            for mut pair in more {
-                match own.iter_mut().find(|known| known.key == pair.key) {
-                    Some(known) => {
-                        merge(&mut pair.node, &known.node);
-                        known.node = pair.node;
+    match (&mut services.node.value, additions.node.value) {
+        (Value::Map(services), Value::Map(additions)) => {
+            for mut pair in additions {
+                match services.iter_mut().find(|existing| existing.key == pair.key) {
+                    Some(existing) => {
+                        merge(&mut pair.node, &existing.node);
+                        existing.node = pair.node;
                     }
-                    None => own.push(pair),
+                    None => services.push(pair),
                 }
             }
         }
-        (own @ Value::Null, more) => *own = more,
+        (services @ Value::Null, additions) => *services = additions,
         _ => {}
     }
 }
 
-/// The labels of every service, and those in its `deploy`.
+/// Returns the `labels` and `deploy.labels` nodes of every service.
 fn labels<'n, 'a>(root: &'n mut Node<'a>) -> Vec<&'n mut Node<'a>> {
     let pairs = |node: &'n mut Node<'a>| match &mut node.value {
         Value::Map(pairs) => pairs.iter_mut(),
@@ -268,10 +267,10 @@ fn labels<'n, 'a>(root: &'n mut Node<'a>) -> Vec<&'n mut Node<'a>> {
     inner.collect()
 }
 
-/// Whether a file has its services at the top, as the first version of the format had them.
+/// Returns whether a file uses version 1 of the format, which has the services at the top level.
 pub(super) fn is_first_version(root: &Node) -> bool {
     let Ok(pairs) = entries(root) else { return false };
     let is_service = |pair: &Pair| ["image", "build", "extends"].iter().any(|key| pair.node.get(key).is_some());
-    let known = ["services", "include", "version"];
-    !pairs.iter().any(|pair| known.contains(&pair.key.as_ref())) && pairs.iter().any(is_service)
+    let newer_keys = ["services", "include", "version"];
+    !pairs.iter().any(|pair| newer_keys.contains(&pair.key.as_ref())) && pairs.iter().any(is_service)
 }

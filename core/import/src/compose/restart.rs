@@ -7,8 +7,7 @@ use switchyard_base::hint::{hint, short};
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{Restart, RestartPolicy};
 
-/// What Docker does: nothing, unless it is told to. Then it waits 100 ms, twice that the next time, and a minute at most; a
-/// container that ran for 10 s begins anew.
+/// Returns Docker's default restart settings: never restart. Once a policy is set, the backoff starts at 100 ms and doubles up to one minute. It resets after a container has run for 10 s.
 pub(super) fn docker_default() -> Restart {
     Restart {
         policy: Some(RestartPolicy::Never),
@@ -19,37 +18,37 @@ pub(super) fn docker_default() -> Restart {
     }
 }
 
-/// `restart` of a service: a word, and after `on-failure:` how often at most, where 0 is no limit.
+/// Parses a service's `restart`: a policy name, or `on-failure:N` with the maximum number of restarts, where 0 means unlimited.
 pub(super) fn restart(node: &Node, restart: &mut Restart) -> Result<(), ReadError> {
-    let word = match node.value {
+    let name = match node.value {
         Value::Bool(false) => "no".to_owned(),
         _ => text(node)?,
     };
-    let (word, retries) = match word.split_once(':') {
-        Some((word, retries)) => {
+    let (name, retries) = match name.split_once(':') {
+        Some((name, retries)) => {
             let retries = retries.trim().parse();
-            (word, retries.map_err(|_| unexpected(node, "on-failure:3, or another number of restarts"))?)
+            (name, retries.map_err(|_| unexpected(node, "on-failure:3, or another number of restarts"))?)
         }
-        None => (word.as_str(), 0),
+        None => (name.as_str(), 0),
     };
     restart.retries = Some(retries).filter(|retries| *retries > 0);
-    restart.policy = Some(match word.trim() {
+    restart.policy = Some(match name.trim() {
         "no" | "" => RestartPolicy::Never,
         "always" | "unless-stopped" => RestartPolicy::Always,
         "on-failure" => RestartPolicy::OnFailure,
         other => {
-            let known = ["no", "always", "on-failure", "unless-stopped"];
-            let (other, hint) = (short(other), hint(other, &known));
-            let message = format!("there is no restart policy {other:?}: expected one of {}{hint}", known.join(", "));
+            let choices = ["no", "always", "on-failure", "unless-stopped"];
+            let (other, hint) = (short(other), hint(other, &choices));
+            let message = format!("there is no restart policy {other:?}: expected one of {}{hint}", choices.join(", "));
             return Err(ReadError::at(node.mark, message));
         }
     });
     Ok(())
 }
 
-/// `restart_policy` of `deploy`, which goes before `restart`.
+/// Parses `deploy.restart_policy`, which takes precedence over `restart`.
 pub(super) fn policy(node: &Node, restart: &mut Restart, ignored: &mut Ignored) -> Result<(), ReadError> {
-    let known = [
+    let choices = [
         ("none", RestartPolicy::Never),
         ("no", RestartPolicy::Never),
         ("on-failure", RestartPolicy::OnFailure),
@@ -57,12 +56,12 @@ pub(super) fn policy(node: &Node, restart: &mut Restart, ignored: &mut Ignored) 
         ("always", RestartPolicy::Always),
         ("unless-stopped", RestartPolicy::Always),
     ];
-    restart.policy = Some(read(node, "condition", |it| one_of(it, &known))?.unwrap_or(RestartPolicy::Always));
+    restart.policy = Some(read(node, "condition", |value| one_of(value, &choices))?.unwrap_or(RestartPolicy::Always));
     if let Some(delay) = read(node, "delay", duration)?.filter(|delay| !delay.is_zero()) {
-        // The same wait each time.
+        // Use a constant delay instead of exponential backoff.
         restart.backoff = delay;
         restart.max = delay;
     }
-    restart.retries = read(node, "max_attempts", |it| integer(it, u32::MAX))?.filter(|retries| *retries > 0);
+    restart.retries = read(node, "max_attempts", |value| integer(value, u32::MAX))?.filter(|retries| *retries > 0);
     note_unused_keys(node, &["condition", "delay", "max_attempts"], "deploy.restart_policy", ignored)
 }

@@ -4,30 +4,30 @@ use crate::tree::{self, unexpected};
 use switchyard_base::clock::{Duration, LONGEST};
 use switchyard_base::yaml::{Node, ReadError, Value};
 
-/// A whole number from 0 to `most`.
-pub(super) fn integer(node: &Node, most: u32) -> Result<u32, ReadError> {
-    let Value::Text(word) = &node.value else { return tree::whole_number(node, most) };
-    let parsed = word.trim().parse().ok().filter(|number| *number <= most);
-    parsed.ok_or_else(|| unexpected(node, &format!("a whole number from 0 to {most}")))
+/// Parses an integer from 0 to `max`.
+pub(super) fn integer(node: &Node, max: u32) -> Result<u32, ReadError> {
+    let Value::Text(text) = &node.value else { return tree::whole_number(node, max) };
+    let parsed = text.trim().parse().ok().filter(|number| *number <= max);
+    parsed.ok_or_else(|| unexpected(node, &format!("a whole number from 0 to {max}")))
 }
 
-/// Yes or no.
+/// Parses a boolean, including strings such as `yes` and `off`.
 pub(super) fn flag(node: &Node) -> Result<bool, ReadError> {
-    let Value::Text(word) = &node.value else { return tree::flag(node) };
-    match word.trim().to_ascii_lowercase().as_str() {
+    let Value::Text(text) = &node.value else { return tree::flag(node) };
+    match text.trim().to_ascii_lowercase().as_str() {
         "true" | "yes" | "on" | "y" | "1" => Ok(true),
         "false" | "no" | "off" | "n" | "0" => Ok(false),
         _ => Err(unexpected(node, "true or false")),
     }
 }
 
-/// A length of time such as `1m30s`, `500ms` or `2h5m`.
+/// Parses a duration such as `1m30s`, `500ms` or `2h5m`.
 pub(super) fn duration(node: &Node) -> Result<Duration, ReadError> {
-    let wrong = || unexpected(node, "a length of time such as 1m30s or 500ms");
+    let invalid = || unexpected(node, "a length of time such as 1m30s or 500ms");
     let text = match &node.value {
         Value::Text(text) => text.trim(),
         Value::Unsigned(0) => "0",
-        _ => return Err(wrong()),
+        _ => return Err(invalid()),
     };
     let mut rest = text;
     let mut sum = 0.0;
@@ -35,11 +35,11 @@ pub(super) fn duration(node: &Node) -> Result<Duration, ReadError> {
         return Ok(Duration::ZERO);
     }
     if rest.is_empty() {
-        return Err(wrong());
+        return Err(invalid());
     }
     while !rest.is_empty() {
-        let digits = rest.find(|c: char| !c.is_ascii_digit() && c != '.').ok_or_else(wrong)?;
-        let number: f64 = rest[..digits].parse().map_err(|_| wrong())?;
+        let digits = rest.find(|c: char| !c.is_ascii_digit() && c != '.').ok_or_else(invalid)?;
+        let number: f64 = rest[..digits].parse().map_err(|_| invalid())?;
         rest = &rest[digits..];
         let units = [
             ("ns", 1e-9),
@@ -52,11 +52,11 @@ pub(super) fn duration(node: &Node) -> Result<Duration, ReadError> {
             ("d", 86_400.0),
             ("w", 604_800.0),
         ];
-        let (unit, seconds) = units.into_iter().find(|(unit, _)| rest.starts_with(unit)).ok_or_else(wrong)?;
+        let (unit, seconds) = units.into_iter().find(|(unit, _)| rest.starts_with(unit)).ok_or_else(invalid)?;
         rest = &rest[unit.len()..];
         sum += number * seconds;
     }
-    Duration::from_secs_f64(sum).filter(|time| time.0 <= LONGEST).ok_or_else(wrong)
+    Duration::from_secs_f64(sum).filter(|time| time.0 <= LONGEST).ok_or_else(invalid)
 }
 
 #[cfg(test)]
@@ -65,7 +65,7 @@ mod tests {
     use switchyard_base::yaml::parse;
 
     #[test]
-    fn lengths_of_time_are_sums() {
+    fn duration_sums_its_components() {
         let read = |text: &str| duration(&parse(text).expect("it is YAML")).map(|time| time.0).ok();
         assert_eq!(read("1m30s"), Some(90_000_000));
         assert_eq!(read("1h5m30s20ms"), Some(3_930_020_000));
@@ -73,13 +73,13 @@ mod tests {
         assert_eq!(read("40us"), Some(40));
         assert_eq!(read("0"), Some(0));
         assert_eq!(read("\"0\""), Some(0));
-        for wrong in ["10", "\"10\"", "1 minute", "-1s", "\"\"", "[]", "1mm", "99999999999h"] {
-            assert_eq!(read(wrong), None, "{wrong}");
+        for invalid in ["10", "\"10\"", "1 minute", "-1s", "\"\"", "[]", "1mm", "99999999999h"] {
+            assert_eq!(read(invalid), None, "{invalid}");
         }
     }
 
     #[test]
-    fn texts_are_numbers_and_truth_values_too() {
+    fn integers_and_booleans_may_be_strings() {
         let node = |text: &'static str| parse(text).expect("it is YAML");
         assert_eq!(["5", "\"5\"", "' 5 '", "5.0"].map(|text| integer(&node(text), 9).ok()), [Some(5); 4]);
         assert_eq!(["10", "\"10\"", "\"-1\"", "five", "[]"].map(|text| integer(&node(text), 9).ok()), [None; 5]);

@@ -1,8 +1,6 @@
 //! Interpolation of variables in Compose files: `$NAME`, `${NAME}`, and defaults for those that are unset or empty.
 //!
-//! `${NAME:-default}`, `${NAME:+other}` and `${NAME:?message}` take an empty value for none, the same without a colon do
-//! not; all may have variables inside, and `$$` is a dollar. A variable without a value is empty. One that must have a
-//! value is empty too, with a note: a file is often brought without the `.env` that goes with it.
+//! `${NAME:-default}`, `${NAME:+other}` and `${NAME:?message}` treat an empty value as unset; the forms without a colon do not. All may contain nested variables, and `$$` is a literal dollar sign. An unset variable is empty. An unset required variable is empty too, with a note, because files are often imported without their `.env`.
 
 use super::dotenv;
 use crate::tree::Ignored;
@@ -12,89 +10,88 @@ use switchyard_base::hint::short;
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::TEXT_LIMIT;
 
-/// How deep defaults may have variables with defaults of their own.
+/// The maximum nesting depth of variables within defaults.
 const DEPTH_MAX: u32 = 16;
-/// The most names in one sentence.
+/// The maximum number of variables listed in the notes, for each kind of note.
 const NAMES_MAX: usize = 40;
 
-/// The values of variables, and what was asked of them.
+/// The values of variables, and a record of the lookups that failed.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Variables {
-    known: BTreeMap<String, String>,
-    /// Names that had no value.
+    /*>>values*/ known: BTreeMap<String, String>,
+    /// The variables that were referenced but unset.
     unset: BTreeSet<String>,
-    /// Names that had to have one, with what the file says of them.
+    /// The required variables that were unset, each with the error message from the file.
     required: BTreeMap<String, String>,
-    /// How many bytes values have become in the file.
+    /// The total number of bytes substituted so far.
     expanded_bytes: usize,
 }
 
 impl Variables {
-    /// The value of a variable.
+    /// Returns the value of the variable `name`.
     pub fn get(&self, name: &str) -> Option<&str> {
         self.known.get(name).map(String::as_str)
     }
 
-    /// Sets a variable that has no value yet.
+    /// Sets a variable, unless it already has a value.
     pub fn set(&mut self, name: &str, value: String) {
         self.known.entry(name.to_owned()).or_insert(value);
     }
 
-    /// Sets what a `.env` file says. What has a value keeps it; of two lines of the file the last counts.
+    /// Loads the variables of a `.env` file. Variables that were already set keep their values. Within the file, the last assignment wins.
     pub fn load_dotenv(&mut self, path: &str, text: &str, ignored: &mut Ignored) {
-        let mut all = self.clone();
-        let (lines, wrong) = dotenv::lines(text);
-        if let Some(number) = wrong {
+        let mut updated = self.clone();
+        let (lines, invalid_line) = dotenv::lines(text);
+        if let Some(number) = invalid_line {
             ignored.add(format!("line {number} of {} is not NAME=value", short(path)));
         }
         for dotenv::Line { name, value, literal } in lines {
-            let value = if literal { value } else { all.expand(&value, DEPTH_MAX) };
+            let value = if literal { value } else { updated.expand(&value, DEPTH_MAX) };
             if !self.known.contains_key(name) {
-                all.known.insert(name.to_owned(), value);
+                updated.known.insert(name.to_owned(), value);
             }
         }
-        self.known = all.known;
+        self.known = updated.known;
     }
 
-    /// Takes over what was asked of `other`, which began as a copy.
+    /// Takes over the failed lookups and the byte count of `other`, which began as a clone of `self`.
     pub fn merge_lookups(&mut self, other: Self) {
         self.expanded_bytes = other.expanded_bytes;
         self.unset.extend(other.unset);
         self.required.extend(other.required);
     }
 
-    /// Tells which variables had no value.
+    /// Adds notes about the variables that were referenced but unset.
     pub fn note_unset(&self, ignored: &mut Ignored) {
         for (name, message) in self.required.iter().take(NAMES_MAX) {
             let message = if message.is_empty() { String::new() } else { format!(" ({:?})", short(message)) };
             ignored.add(format!("{} must have a value{message}, and none is known here: it is empty", short(name)));
         }
         let names: Vec<_> = self.unset.iter().take(NAMES_MAX).map(|name| short(name)).collect();
-        let more = if self.unset.len() > NAMES_MAX { ", ..." } else { "" };
+        let ellipsis = if self.unset.len() > NAMES_MAX { ", ..." } else { "" };
         if !names.is_empty() {
-            ignored.add(format!("variables that are not set, and so empty: {}{more}", names.join(", ")));
+            ignored.add(format!("variables that are not set, and so empty: {}{ellipsis}", names.join(", ")));
         }
     }
 
-    /// Puts the values of variables in their places, everywhere but in keys. A text that comes to nothing counts as not
-    /// being there, and an item of a list that does is none.
+    /// Interpolates variables in all values of `node`, but not in keys. A string that expands to nothing becomes null, and such list items are removed.
     pub fn substitute(&mut self, node: &mut Node) -> Result<(), ReadError> {
         match &mut node.value {
             Value::Text(text) if text.contains('$') => {
                 let value = self.expand(text, DEPTH_MAX);
                 if self.expanded_bytes > TEXT_LIMIT {
-                    let most = TEXT_LIMIT / 1_000_000;
-                    return Err(ReadError::at(node.mark, format!("variables expand to more than {most} MB here")));
+                    let limit_mb = TEXT_LIMIT / 1_000_000;
+                    return Err(ReadError::at(node.mark, format!("variables expand to more than {limit_mb} MB here")));
                 }
                 node.value = if value.is_empty() { Value::Null } else { Value::Text(Cow::Owned(value)) };
                 Ok(())
             }
             Value::List(items) => {
-                let said = |item: &Node| !matches!(item.value, Value::Null);
-                let before = items.iter().filter(|item| said(item)).count();
+                let has_value = |item: &Node| !matches!(item.value, Value::Null);
+                let before = items.iter().filter(|item| has_value(item)).count();
                 items.iter_mut().try_for_each(|item| self.substitute(item))?;
-                if items.iter().filter(|item| said(item)).count() < before {
-                    items.retain(said);
+                if items.iter().filter(|item| has_value(item)).count() < before {
+                    items.retain(has_value);
                 }
                 Ok(())
             }
@@ -115,7 +112,7 @@ impl Variables {
                 continue;
             }
             if let Some(inner) = after.strip_prefix('{') {
-                // What is not closed stays as it is, to the end.
+                // Without a closing brace, the rest of the text is not expanded.
                 let Some(end) = closing_brace(inner) else { break };
                 let name = name_of(inner);
                 let value =
@@ -138,23 +135,23 @@ impl Variables {
         out + rest
     }
 
-    /// The value of `${name...}`; `None` when what follows the name is nothing that Compose knows.
+    /// Expands `${name...}`, where `rest` follows the name. Returns `None` if `rest` is not valid Compose syntax.
     fn expand_braced(&mut self, name: &str, rest: &str, depth: u32) -> Option<String> {
         if rest.is_empty() {
             return Some(self.value(name));
         }
-        let (counts_empty, operator) = match rest.strip_prefix(':') {
+        let (empty_is_unset, operator) = match rest.strip_prefix(':') {
             Some(rest) => (true, rest),
             None => (false, rest),
         };
-        let word = operator.get(1..)?;
-        let is_set = self.get(name).is_some_and(|value| !(counts_empty && value.is_empty()));
+        let operand = operator.get(1..)?;
+        let is_set = self.get(name).is_some_and(|value| !(empty_is_unset && value.is_empty()));
         match (operator.as_bytes()[0], is_set) {
             (b'-' | b'?', true) => Some(self.value(name)),
-            (b'-', false) | (b'+', true) => Some(self.expand(word, depth - 1)),
+            (b'-', false) | (b'+', true) => Some(self.expand(operand, depth - 1)),
             (b'+', false) => Some(String::new()),
             (b'?', false) => {
-                let message = self.expand(word, depth - 1);
+                let message = self.expand(operand, depth - 1);
                 self.required.insert(name.to_owned(), message);
                 Some(String::new())
             }
@@ -172,23 +169,23 @@ impl Variables {
     }
 }
 
-/// The name of a variable that `text` begins with.
+/// Returns the variable name at the start of `text`, or an empty string.
 fn name_of(text: &str) -> &str {
     let end = text.find(|c: char| !c.is_ascii_alphanumeric() && c != '_').unwrap_or(text.len());
     if text.starts_with(|c: char| c.is_ascii_digit()) { "" } else { &text[..end] }
 }
 
-/// Where the brace that was opened before `text` is closed.
+/// Returns the byte offset of the `}` that closes a brace opened just before `text`.
 fn closing_brace(text: &str) -> Option<usize> {
     let mut depth = 1;
-    for (place, character) in text.char_indices() {
+    for (offset, character) in text.char_indices() {
         match character {
             '{' => depth += 1,
             '}' => depth -= 1,
             _ => {}
         }
         if depth == 0 {
-            return Some(place);
+            return Some(offset);
         }
     }
     None
@@ -206,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn variables_become_what_the_specification_says() {
+    fn interpolation_follows_the_specification() {
         for (text, expected) in [
             ("$A ${A} $A-$A$A", "a a a-aa"),
             ("nginx:${TAG:-1.25}", "nginx:1.25"),
@@ -229,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn what_has_no_value_is_told_by_its_name() {
+    fn unset_variables_are_reported_by_name() {
         let mut variables = variables();
         variables.expand("$X ${Y} ${Z:-z} ${W:+w} ${V:?say V} ${EMPTY} ${EMPTY:?}", DEPTH_MAX);
         let mut ignored = Ignored::default();
@@ -245,7 +242,7 @@ mod tests {
     }
 
     #[test]
-    fn many_braces_take_no_long_time() {
+    fn many_braces_expand_quickly() {
         let open = "${".repeat(200_000);
         assert_eq!(variables().expand(&open, DEPTH_MAX), open);
         let deep = format!("{}x{}", "${NONE:-".repeat(50_000), "}".repeat(50_000));
@@ -253,7 +250,7 @@ mod tests {
     }
 
     #[test]
-    fn variables_of_variables_do_not_grow_without_end() {
+    fn nested_expansion_is_limited_in_size() {
         let mut text = "A0=0123456789\n".to_owned();
         for level in 1..40 {
             text += &format!("A{level}=$A{0}$A{0}$A{0}$A{0}\n", level - 1);

@@ -1,27 +1,25 @@
 //! A set of periodic tasks (Liu and Layland 1973): each releases a job at its phase and then once a period.
 //!
-//! A job is due at the next release unless its task names a deadline. The run lasts a hyperperiod, the least common multiple
-//! of the periods; with phases, the last phase and two of those, after which a feasible schedule repeats (Leung and Merrill
-//! 1980). The sources do not end, so that a later `until` sees more of them.
+//! A job is due at the next release unless its task has a deadline. The run lasts one hyperperiod, the least common multiple of the periods. If tasks have phases, it lasts the largest phase plus two hyperperiods, after which a feasible schedule repeats (Leung and Merrill 1980). The sources never end, so a later `until` yields more jobs.
 
 use super::CLASSES_MAX;
 use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_scenario::{Arrivals, Distribution, NodeSpec, SOURCES, ScenarioError, Source, TaskSpec};
 
-/// About the most jobs of a run whose length is not given: periods without a common divisor have a hyperperiod of years.
+/// The approximate maximum number of jobs in a run of default length. Coprime periods can have a hyperperiod of years.
 const JOBS_MAX: f64 = 100_000.0;
 
-/// When the run ends. Notes tell that, and what is assumed of deadlines.
+/// Returns the end time of the run. Adds notes about it and about the assumed deadlines.
 pub(super) fn horizon(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Time {
     let periods = || tasks.iter().filter_map(|task| task.period).map(|period| period.0);
-    let hyperperiod = periods().fold(1, |all: u64, period| (all / gcd(all, period)).saturating_mul(period));
+    let hyperperiod = periods().fold(1, |lcm: u64, period| (lcm / gcd(lcm, period)).saturating_mul(period));
     let phase = tasks.iter().map(|task| task.arrival.0).max().unwrap_or(0);
-    let whole = if phase == 0 { hyperperiod } else { hyperperiod.saturating_mul(2).saturating_add(phase) };
+    let full_length = if phase == 0 { hyperperiod } else { hyperperiod.saturating_mul(2).saturating_add(phase) };
     let rate: f64 = periods().map(|period| 1.0 / period as f64).sum();
-    let most = ((JOBS_MAX / rate) as u64).saturating_add(phase).min(LONGEST);
-    let until = Time(whole.min(most));
+    let limit = ((JOBS_MAX / rate) as u64).saturating_add(phase).min(LONGEST);
+    let until = Time(full_length.min(limit));
     let hyperperiod = Duration(hyperperiod);
-    notes.push(if whole <= most {
+    notes.push(if full_length <= limit {
 format!(
             "the tasks are periodic, with a hyperperiod of {hyperperiod}: the run ends at {until}, as their next jobs are released"
         )
@@ -37,12 +35,11 @@ format!("the tasks are periodic, and their hyperperiod is too long to run: the r
     until
 }
 
-/// The note on a set that needs more than its nodes have. With deadlines beyond the periods, or a run that is cut short, its
-/// backlog may not yet have made a job late when the run ends.
+/// Returns a note if the utilisation exceeds 100 %. The note is needed because the run may end before any job is late, if deadlines exceed the periods or the run is cut short.
 pub(super) fn overload_note(tasks: &[TaskSpec], nodes: &[NodeSpec]) -> Option<String> {
     let demand = |task: &TaskSpec| Some(task.cpu.unwrap_or(1.0) * task.work.0 as f64 / task.period?.0 as f64);
     let utilisation = tasks.iter().filter_map(demand).sum::<f64>() / nodes.iter().map(|node| node.cpu).sum::<f64>();
-    // An overload never reads as 100 %, and a sum of exactly 1 may be rounded above it.
+    // Show at least 100.1 % for an overload. The tolerance below is for a sum of exactly 1 that rounding pushes above 1.
     let percent = (utilisation * 1_000.0 + 0.5).floor().max(1_001.0) / 10.0;
     (utilisation > 1.0 + 1e-9).then(|| {
         format!(
@@ -52,22 +49,22 @@ pub(super) fn overload_note(tasks: &[TaskSpec], nodes: &[NodeSpec]) -> Option<St
     })
 }
 
-/// The greatest common divisor.
+/// Returns the greatest common divisor of `a` and `b`.
 fn gcd(a: u64, b: u64) -> u64 {
     if b == 0 { a } else { gcd(b, a % b) }
 }
 
-/// One source with the first job of every task, as equal gaps begin with a gap; and one for the later jobs of each.
+/// Builds one source with the first job of every task, and one source per periodic task for its later jobs. The first jobs are separate because deterministic arrivals begin only after one interval.
 pub(super) fn sources(mut tasks: Vec<TaskSpec>) -> Result<Vec<Source>, ScenarioError> {
-    let most = SOURCES - 1;
-    if tasks.iter().filter(|task| task.period.is_some()).count() > most {
-        return Err(ScenarioError::without_position(format!("more than {most} periodic tasks")));
+    let limit = SOURCES - 1;
+    if tasks.iter().filter(|task| task.period.is_some()).count() > limit {
+        return Err(ScenarioError::without_position(format!("more than {limit} periodic tasks")));
     }
-    let is_small = tasks.len() < CLASSES_MAX;
+    let can_have_class_per_task = tasks.len() < CLASSES_MAX;
     let mut sources = vec![Source::default()];
     for task in &mut tasks {
-        // Later jobs have no names: their class tells whose they are.
-        let class = task.class.take().or_else(|| task.name.clone().filter(|_| is_small));
+        // Later jobs are unnamed, so their class identifies their task.
+        let class = task.class.take().or_else(|| task.name.clone().filter(|_| can_have_class_per_task));
         let class = task.class.insert(class.unwrap_or_else(|| "tasks".to_owned())).clone();
         task.deadline = task.deadline.or(task.period);
         sources.extend(task.period.map(|every| later_jobs(task, class, every)));

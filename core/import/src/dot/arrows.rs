@@ -1,28 +1,25 @@
 //! The direction of a graph's edges: from the task that runs first, or from the task that depends on another.
 //!
-//! Workflow engines (Snakemake, Nextflow, Airflow, Ninja), makefile2graph and pydeps draw an arrow from what comes first to
-//! what needs it. Terraform, Bazel, Buck, CMake, Gradle, cargo-depgraph, Maven, systemd and the module graphs of Go and
-//! JavaScript draw `a -> b` where a depends on b. A graph tells which tool wrote it by its name, its settings, or the form
-//! of its vertices' names. A graph attribute decides otherwise: `arrows=depends_on` or `arrows=runs_before`.
+//! Workflow engines (Snakemake, Nextflow, Airflow, Ninja), makefile2graph and pydeps draw `a -> b` if `a` runs before `b`. Terraform, Bazel, Buck, CMake, Gradle, cargo-depgraph, Maven, systemd and the module graphs of Go and JavaScript draw `a -> b` if `a` depends on `b`. The tool is detected from the graph's name, its attributes or the form of its vertex names. The graph attribute `arrows=depends_on` or `arrows=runs_before` overrides the detection.
 
 use super::parser::Graph;
 use switchyard_base::hint::short;
 use switchyard_base::yaml::ReadError;
 
-/// What `a -> b` says.
+/// The meaning of an edge `a -> b`.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Arrows {
-    /// a runs before b.
+    /// Task `a` runs before task `b`.
     RunsBefore,
-    /// b runs before a.
+    /// Task `a` depends on task `b`, so `b` runs first.
     DependsOn,
 }
 
-/// The attribute of a graph that says it.
+/// The graph attribute that sets the meaning of the edges.
 const KEY: &str = "arrows";
 
-/// What the arrows mean, and what a note says of it.
-pub(super) fn of(graph: &Graph) -> Result<(Arrows, Option<String>), ReadError> {
+/// Returns the meaning of the edges of `graph`, with an optional note that explains the choice to the user.
+/*>>detect*/ pub(super) fn of(graph: &Graph) -> Result<(Arrows, Option<String>), ReadError> {
     if let Some((value, mark)) = graph.attributes.get(KEY) {
         let word: String = value.to_lowercase().chars().filter(char::is_ascii_alphabetic).collect();
         return match word.as_str() {
@@ -42,34 +39,34 @@ pub(super) fn of(graph: &Graph) -> Result<(Arrows, Option<String>), ReadError> {
     Ok((Arrows::RunsBefore, (has_arrows && !runs_before(graph)).then(|| note.to_owned())))
 }
 
-/// The tool that wrote a graph whose arrows mean "depends on".
-fn depends_on(graph: &Graph) -> Option<&'static str> {
-    let says = |key: &str, wanted: &str| {
+/// Returns the name of the tool that wrote `graph`, if it is one whose edges mean "depends on".
+/*>>dependency_tool*/ fn depends_on(graph: &Graph) -> Option<&'static str> {
+    let has_attribute = |key: &str, wanted: &str| {
         graph.attributes.get(key).is_some_and(|(value, _)| value.eq_ignore_ascii_case(wanted))
     };
     let name = graph.name.to_lowercase();
-    let called = |starts: fn(&str) -> bool| {
+    let majority_of_names = |predicate: fn(&str) -> bool| {
         let labels = graph.vertices.iter().filter(|vertex| {
             let label = vertex.attributes.get("label").map(|(label, _)| label.as_str());
-            starts(&vertex.name) || label.is_some_and(starts)
+            predicate(&vertex.name) || label.is_some_and(predicate)
         });
         !graph.vertices.is_empty() && 2 * labels.count() > graph.vertices.len()
     };
     let is_petgraph = || {
-        let ids = graph.vertices.iter().enumerate().all(|(place, vertex)| vertex.name == place.to_string());
+        let has_numeric_ids = graph.vertices.iter().enumerate().all(|(index, vertex)| vertex.name == index.to_string());
         let is_member =
             |vertex: &super::Vertex| vertex.attributes.get("shape").is_some_and(|(shape, _)| shape == "box");
-        ids && name.is_empty() && graph.vertices.first().is_some_and(is_member) && graph.attributes.is_empty()
+        has_numeric_ids && name.is_empty() && graph.vertices.first().is_some_and(is_member) && graph.attributes.is_empty()
     };
     if runs_before(graph) {
         None
-    } else if called(|name| name.starts_with("[root]")) || says("newrank", "true") && says("compound", "true") {
+    } else if majority_of_names(|name| name.starts_with("[root]")) || has_attribute("newrank", "true") && has_attribute("compound", "true") {
         Some("Terraform")
     } else if graph.has_legend {
         Some("CMake")
-    } else if called(|name| name.starts_with("//") || name.starts_with('@')) {
+    } else if majority_of_names(|name| name.starts_with("//") || name.starts_with('@')) {
         Some("Bazel")
-    } else if called(|name| name.starts_with(':') && name.len() > 1) {
+    } else if majority_of_names(|name| name.starts_with(':') && name.len() > 1) {
         Some("Gradle")
     } else if name == "systemd" {
         Some("systemd")
@@ -79,7 +76,7 @@ fn depends_on(graph: &Graph) -> Option<&'static str> {
         Some("a graph of dependencies")
     } else if is_petgraph() {
         Some("cargo depgraph")
-    } else if says("rankdir", "RL") {
+    } else if has_attribute("rankdir", "RL") {
         // A graph is drawn from right to left so that the targets of its arrows are read first.
         Some("Terraform")
     } else {
@@ -87,13 +84,13 @@ fn depends_on(graph: &Graph) -> Option<&'static str> {
     }
 }
 
-/// True for graphs of tools that draw arrows in the order of work.
+/// Returns whether `graph` comes from a tool that draws edges in execution order.
 fn runs_before(graph: &Graph) -> bool {
-    let says = |key: &str| graph.attributes.get(key).map_or("", |(value, _)| value.as_str());
+    let attribute = |key: &str| graph.attributes.get(key).map_or("", |(value, _)| value.as_str());
     let is_numbered = |name: &str| name.strip_prefix('n').is_some_and(|number| number.parse::<u32>().is_ok());
-    // Snakemake, Nextflow and Ninja by the graph's name, Airflow and pydeps by its settings, makefile2graph by its vertices.
+    // Recognise Snakemake, Nextflow and Ninja by the graph's name, Airflow and pydeps by its attributes, and makefile2graph by its vertex names.
     ["snakemake_dag", "flowchart", "ninja"].contains(&graph.name.to_lowercase().as_str())
-        || says("labelloc") == "t" && says("label") == graph.name
-        || says("concentrate") == "true"
+        || attribute("labelloc") == "t" && attribute("label") == graph.name
+        || attribute("concentrate") == "true"
         || graph.name == "G" && graph.vertices.iter().all(|vertex| is_numbered(&vertex.name))
 }

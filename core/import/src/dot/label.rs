@@ -3,7 +3,7 @@
 use super::parser::{Graph, Vertex};
 use std::collections::BTreeSet;
 
-/// The names of all vertices. Where several have the same label, the later ones are numbered.
+/// Returns a unique name for each vertex. Repeated labels get a number appended.
 pub(super) fn names(graph: &Graph) -> Vec<String> {
     let mut taken = BTreeSet::new();
     let mut counts = std::collections::BTreeMap::new();
@@ -33,22 +33,21 @@ fn display_name(vertex: &Vertex, graph: &str) -> String {
     texts.find(|text| !text.is_empty()).unwrap_or_else(|| "?".to_owned())
 }
 
-/// A label with its escapes followed: `\N` is the vertex, `\G` the graph, and `\n`, `\l` and `\r` end a line. A record, such
-/// as `{<in> align|{reads|index}}`, is the texts of its fields without their ports.
+/// Expands the escapes in `label`: `\N` is the vertex name, `\G` the graph name, and `\n`, `\l` and `\r` end a line. A record label, such as `{<in> align|{reads|index}}`, yields the text of its fields without their ports.
 fn unescaped(label: &str, vertex: &str, graph: &str, is_record: bool) -> String {
     let mut text = String::with_capacity(label.len());
     let mut in_port = false;
-    let mut letters = label.chars();
-    while let Some(letter) = letters.next() {
-        match letter {
-            '\\' => match letters.next() {
+    let mut chars = label.chars();
+    while let Some(ch) = chars.next() {
+        match ch {
+            '\\' => match chars.next() {
                 Some('N') => text.push_str(vertex),
                 Some('G') => text.push_str(graph),
                 Some('n' | 'l' | 'r') => text.push('\n'),
                 Some(other) => text.push(other),
                 None => {}
             },
-            '<' | '>' if is_record => in_port = letter == '<',
+            '<' | '>' if is_record => in_port = ch == '<',
             _ if in_port => {}
             '{' | '}' | '|' if is_record => text.push(' '),
             other => text.push(other),
@@ -58,20 +57,20 @@ fn unescaped(label: &str, vertex: &str, graph: &str, is_record: bool) -> String 
 }
 
 fn one_line(text: &str) -> String {
-    text.split(|letter: char| letter.is_whitespace() || letter.is_control())
+    text.split(|ch: char| ch.is_whitespace() || ch.is_control())
         .filter(|word| !word.is_empty())
         .collect::<Vec<_>>()
         .join(" ")
 }
 
-/// The text of an HTML label, `<b>align</b><br/>A` with or without the signs around it.
+/// Returns the plain text of an HTML label such as `<b>align</b><br/>A`, with tags replaced by spaces and entities decoded.
 pub(super) fn html_text(html: &str) -> String {
     let mut text = String::with_capacity(html.len());
     let mut rest = html;
     while let Some(start) = rest.find(['<', '&']) {
         text.push_str(&rest[..start]);
         rest = &rest[start..];
-        let (end, meant) = if rest.starts_with('<') {
+        let (end, replacement) = if rest.starts_with('<') {
             (rest.find('>').map_or(rest.len(), |end| end + 1), Some(' '))
         } else {
             match rest.find(';').filter(|end| *end < 10) {
@@ -79,7 +78,7 @@ pub(super) fn html_text(html: &str) -> String {
                 None => (1, Some('&')),
             }
         };
-        text.extend(meant);
+        text.extend(replacement);
         rest = &rest[end..];
     }
     text + rest

@@ -7,23 +7,23 @@ use switchyard_base::hint::short;
 use switchyard_base::yaml::{Mark, ReadError};
 use switchyard_scenario::TASKS;
 
-/// The most subgraphs in one another.
+/// The maximum nesting depth of subgraphs.
 const DEPTH_MAX: usize = 64;
-/// The most arrows, those that join two groups counted each.
+/// The maximum number of edges. An edge between two subgraphs counts once per pair of vertices.
 const ARROWS_MAX: usize = 1_000_000;
 
 #[derive(Default)]
 pub(super) struct Graph {
     pub name: String,
     pub attributes: Attributes,
-    /// Without those of a legend.
+    /// The vertices, excluding those of a legend subgraph.
     pub vertices: Vec<Vertex>,
     pub has_legend: bool,
 }
 
 pub(super) struct Vertex {
     pub name: String,
-    /// Those that an arrow leads from.
+    /// The indices of the vertices that have an edge to this one.
     pub predecessors: BTreeSet<usize>,
     pub attributes: Attributes,
 }
@@ -44,44 +44,44 @@ pub(super) fn parse(text: &str) -> Result<Graph, ReadError> {
 
 struct Parser<'a> {
     tokens: Tokens<'a>,
-    /// A token that was looked at and not taken.
+    /// The lookahead token, which has been peeked at but not consumed.
     next: Option<(Token, Mark)>,
     graph: Graph,
     positions: BTreeMap<String, usize>,
     arrows: usize,
-    /// Vertices that explain the others.
+    /// The indices of the vertices in a legend subgraph.
     legend: BTreeSet<usize>,
 }
 
-/// The graph without some of its vertices.
-fn without_vertices(mut graph: Graph, gone: &BTreeSet<usize>) -> Graph {
-    if gone.is_empty() {
+/// Removes the vertices with the indices in `removed`, and renumbers the rest.
+fn without_vertices(mut graph: Graph, removed: &BTreeSet<usize>) -> Graph {
+    if removed.is_empty() {
         return graph;
     }
-    let place = |vertex: usize| vertex - gone.range(..vertex).count();
+    let new_index = |vertex: usize| vertex - removed.range(..vertex).count();
     let mut positions = 0..;
-    graph.vertices.retain(|_| positions.next().is_some_and(|vertex| !gone.contains(&vertex)));
+    graph.vertices.retain(|_| positions.next().is_some_and(|vertex| !removed.contains(&vertex)));
     for vertex in &mut graph.vertices {
         vertex.predecessors =
-            vertex.predecessors.iter().filter(|other| !gone.contains(other)).map(|other| place(*other)).collect();
+            vertex.predecessors.iter().filter(|other| !removed.contains(other)).map(|other| new_index(*other)).collect();
     }
     graph
 }
 
-/// What stands between two braces.
+/// The parser's state for one graph or subgraph body between braces.
 #[derive(Default)]
 struct Block {
-    /// CMake draws a legend into each of its graphs.
+    /// Whether the block is the legend that CMake adds to its graphs.
     is_legend: bool,
-    /// What vertices have that are first named from here on.
+    /// The default attributes of vertices declared from this point on.
     defaults: Attributes,
-    /// The vertices named in it.
+    /// The indices of the vertices mentioned in the block.
     members: BTreeSet<usize>,
-    /// The statement that it is a part of.
+    /// The statement that is being parsed in the block.
     chain: Chain,
 }
 
-/// A statement on its way: ends of arrows that were read.
+/// A partly parsed statement such as `a -> {b c}`, with the set of vertices of each endpoint so far.
 #[derive(Default)]
 struct Chain {
     ends: Vec<BTreeSet<usize>>,
@@ -110,24 +110,24 @@ impl<'a> Parser<'a> {
         Ok(is_next)
     }
 
-    /// True when the next token is this keyword, in any case, which is then taken.
-    fn eat_keyword(&mut self, word: &str) -> Result<bool, ReadError> {
+    /// Consumes the next token if it is `keyword`, ignoring case. Returns whether it did.
+    fn eat_keyword(&mut self, keyword: &str) -> Result<bool, ReadError> {
         let is_next =
-            matches!(self.peek()?, Some(Token::Name { text, plain: true }) if text.eq_ignore_ascii_case(word));
+            matches!(self.peek()?, Some(Token::Name { text, plain: true }) if text.eq_ignore_ascii_case(keyword));
         if is_next {
             self.next = None;
         }
         Ok(is_next)
     }
 
-    fn expected<T>(&mut self, what: &str) -> Result<T, ReadError> {
+    fn expected<T>(&mut self, description: &str) -> Result<T, ReadError> {
         Err(match self.take()? {
-            Some((token, mark)) => ReadError::at(mark, format!("{} where {what} was expected", format_token(&token))),
-            None => ReadError::unlocated(format!("the file ends where {what} was expected")),
+            Some((token, mark)) => ReadError::at(mark, format!("{} where {description} was expected", format_token(&token))),
+            None => ReadError::unlocated(format!("the file ends where {description} was expected")),
         })
     }
 
-    /// A name, several quoted ones joined by `+` among them.
+    /// Parses a name, if one is next, and concatenates strings joined by `+`.
     fn name(&mut self) -> Result<Option<(String, Mark)>, ReadError> {
         if !matches!(self.peek()?, Some(Token::Name { .. })) {
             return Ok(None);
@@ -135,7 +135,7 @@ impl<'a> Parser<'a> {
         let Some((Token::Name { mut text, .. }, mark)) = self.take()? else { return Ok(None) };
         while self.eat(&Token::Punctuation('+'))? {
             match self.take()? {
-                Some((Token::Name { text: more, .. }, _)) => text.push_str(&more),
+                Some((Token::Name { text: suffix, .. }, _)) => text.push_str(&suffix),
                 _ => return Err(ReadError::at(mark, "a text was expected after +")),
             }
         }
@@ -177,7 +177,7 @@ impl<'a> Parser<'a> {
         }
         match self.take()? {
             None => Ok(()),
-            // Further graphs in one file would be other scenarios.
+            // A second graph would be a separate scenario.
             Some((_, mark)) => Err(ReadError::at(mark, "something follows the graph: expected one only")),
         }
     }
@@ -186,12 +186,12 @@ impl<'a> Parser<'a> {
         if self.open_subgraph(blocks)? {
             return Ok(());
         }
-        for (word, kept) in [("node", true), ("edge", false), ("graph", false)] {
-            if self.eat_keyword(word)? {
+        for (keyword, sets_defaults) in [("node", true), ("edge", false), ("graph", false)] {
+            if self.eat_keyword(keyword)? {
                 let attributes = self.attributes()?;
-                if word == "graph" && blocks.len() == 1 {
+                if keyword == "graph" && blocks.len() == 1 {
                     self.graph.attributes.extend(attributes);
-                } else if let Some(block) = blocks.last_mut().filter(|_| kept) {
+                } else if let Some(block) = blocks.last_mut().filter(|_| sets_defaults) {
                     block.defaults.extend(attributes);
                 }
                 return Ok(());
@@ -213,14 +213,14 @@ impl<'a> Parser<'a> {
         self.after_endpoint(blocks)
     }
 
-    /// A subgraph opens here, as a statement or as an end of an arrow.
+    /// Opens a subgraph if one starts here, as a statement or as an edge endpoint. Returns whether it did.
     fn open_subgraph(&mut self, blocks: &mut Vec<Block>) -> Result<bool, ReadError> {
-        let named = self.eat_keyword("subgraph")?;
-        let name = if named { self.name()? } else { None };
+        let has_keyword = self.eat_keyword("subgraph")?;
+        let name = if has_keyword { self.name()? } else { None };
         let is_legend = name.is_some_and(|(name, _)| name == "clusterLegend");
         if !self.eat(&Token::Punctuation('{'))? {
-            // `subgraph x` alone names one that was there before, which is not known here any more.
-            return if named { self.expected("{") } else { Ok(false) };
+            // `subgraph x` without a body refers to an earlier subgraph, which the parser has not kept.
+            return if has_keyword { self.expected("{") } else { Ok(false) };
         }
         if blocks.len() > DEPTH_MAX {
             return Err(ReadError::unlocated(format!("subgraphs nested more than {DEPTH_MAX} deep")));
@@ -230,9 +230,9 @@ impl<'a> Parser<'a> {
         Ok(true)
     }
 
-    /// A vertex is an end of the statement.
+    /// Adds the vertex `name` as an endpoint of the current statement, creating it if it is new.
     fn add_endpoint(&mut self, name: String, blocks: &mut [Block]) -> Result<(), ReadError> {
-        // Ports and compass points.
+        // Skip the optional port and compass point.
         for _ in 0..2 {
             if self.eat(&Token::Punctuation(':'))? && self.name()?.is_none() {
                 return self.expected("a port");
@@ -240,19 +240,19 @@ impl<'a> Parser<'a> {
         }
         let Some(block) = blocks.last_mut() else { return Ok(()) };
         let vertex = match self.positions.get(&name) {
-            Some(place) => *place,
+            Some(index) => *index,
             None => {
-                let place = self.graph.vertices.len();
-                if place == TASKS {
+                let index = self.graph.vertices.len();
+                if index == TASKS {
                     return Err(ReadError::unlocated(format!("more than {TASKS} vertices")));
                 }
-                self.positions.insert(name.clone(), place);
+                self.positions.insert(name.clone(), index);
                 self.graph.vertices.push(Vertex {
                     name,
                     predecessors: BTreeSet::new(),
                     attributes: block.defaults.clone(),
                 });
-                place
+                index
             }
         };
         block.members.insert(vertex);
@@ -260,11 +260,11 @@ impl<'a> Parser<'a> {
         Ok(())
     }
 
-    /// After an end: an arrow to another one, or the attributes and the end of the statement.
+    /// Parses the rest of a statement after an endpoint: any further edges, then the attributes.
     fn after_endpoint(&mut self, blocks: &mut Vec<Block>) -> Result<(), ReadError> {
         while self.eat(&Token::Arrow)? {
             if self.open_subgraph(blocks)? {
-                return Ok(()); // goes on when it closes
+                return Ok(()); // Parsing resumes when the subgraph closes.
             }
             match self.name()? {
                 Some((name, _)) => self.add_endpoint(name, blocks)?,
@@ -295,9 +295,9 @@ impl<'a> Parser<'a> {
         Ok(())
     }
 
-    /// `[a=b, c=d; e] [f=g]`, as many as there are.
+    /// Parses any number of attribute lists, such as `[a=b, c=d; e] [f=g]`.
     fn attributes(&mut self) -> Result<Attributes, ReadError> {
-        let mut all = Attributes::new();
+        let mut attributes = Attributes::new();
         while self.eat(&Token::Punctuation('['))? {
             while !self.eat(&Token::Punctuation(']'))? {
                 if self.eat(&Token::Punctuation(';'))? || self.eat(&Token::Punctuation(','))? {
@@ -312,10 +312,10 @@ impl<'a> Parser<'a> {
                 } else {
                     ("true".to_owned(), mark)
                 };
-                all.insert(name, value);
+                attributes.insert(name, value);
             }
         }
-        Ok(all)
+        Ok(attributes)
     }
 }
 

@@ -6,11 +6,11 @@ use switchyard_base::yaml::{Mark, ReadError};
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Token {
-    /// A name: a word, a number, a quoted text, or HTML. Only plain words can be keywords.
+    /// An identifier: a bare word, a number, a quoted string or HTML. `plain` is set for bare words, which alone can be keywords.
     Name { text: String, plain: bool },
-    /// `->`
+    /// The directed edge operator `->`.
     Arrow,
-    /// `--`
+    /// The undirected edge operator `--`.
     Line,
     /// One of `{ } [ ] = ; , : +`
     Punctuation(char),
@@ -18,12 +18,12 @@ pub(super) enum Token {
 
 pub(super) struct Tokens<'a> {
     text: &'a str,
-    /// What was not read yet begins here.
-    at: usize,
+    /// The byte offset of the first unread character.
+    /*>>offset*/ at: usize,
     line: u32,
-    /// Characters of the line that were read.
+    /// The number of characters read on the current line.
     column: u32,
-    /// True while nothing but white space was read of the line.
+    /// Whether only whitespace has been read on the current line.
     blank: bool,
 }
 
@@ -32,7 +32,7 @@ impl<'a> Tokens<'a> {
         Self { text, at: 0, line: 1, column: 0, blank: true }
     }
 
-    /// The next token and its place; `None` at the end.
+    /// Returns the next token and its source position, or `None` at the end of the input.
     pub fn next(&mut self) -> Result<Option<(Token, Mark)>, ReadError> {
         self.skip()?;
         let mark = self.mark();
@@ -81,7 +81,7 @@ impl<'a> Tokens<'a> {
         Mark { line: self.line, column: self.column + 1 }
     }
 
-    /// White space, comments, and lines of a preprocessor.
+    /// Skips whitespace, comments and preprocessor lines.
     fn skip(&mut self) -> Result<(), ReadError> {
         loop {
             let rest = &self.text[self.at..];
@@ -105,9 +105,9 @@ impl<'a> Tokens<'a> {
         let rest = &self.text[self.at..];
         let mut text = String::new();
         let mut characters = rest.char_indices().skip(1);
-        while let Some((place, character)) = characters.next() {
+        while let Some((offset, character)) = characters.next() {
             match character {
-                '"' => return Ok(self.take(place + 1, Token::Name { text, plain: false })),
+                '"' => return Ok(self.take(offset + 1, Token::Name { text, plain: false })),
                 '\\' => match characters.next() {
                     Some((_, '"')) => text.push('"'),
                     Some((_, '\n')) => {}
@@ -123,15 +123,15 @@ impl<'a> Tokens<'a> {
     fn html(&mut self, mark: Mark) -> Result<Token, ReadError> {
         let rest = &self.text[self.at..];
         let mut depth = 0_u32;
-        for (place, character) in rest.char_indices() {
+        for (offset, character) in rest.char_indices() {
             match character {
                 '<' => depth += 1,
                 '>' => depth -= 1,
                 _ => {}
             }
             if depth == 0 {
-                let text = html_text(&rest[1..place]);
-                return Ok(self.take(place + 1, Token::Name { text, plain: false }));
+                let text = html_text(&rest[1..offset]);
+                return Ok(self.take(offset + 1, Token::Name { text, plain: false }));
             }
         }
         Err(ReadError::at(mark, "unterminated HTML"))

@@ -6,7 +6,7 @@
 use super::ForeignFile;
 use crate::table;
 
-/// The number of lines that are examined in a format of lines.
+/// The number of lines examined to detect a line-based format.
 const SAMPLE_LINES: usize = 40;
 
 /// Sets of JSON keys that identify a kind. The first set that is complete decides.
@@ -29,7 +29,7 @@ const JSON_KEYS: &[(ForeignFile, &[&str])] = &[
     (ForeignFile::AccessLog, &["remote_addr", "status"]),
     (ForeignFile::AccessLog, &["request_time", "status"]),
 ];
-/// Keys of the JSON formats that are read, and whose values may hold any other key.
+/// Keys that identify the supported JSON formats, whose values may contain any other key.
 const NATIVE_KEYS: [&str; 6] = ["apiVersion", "workflow", "workload", "services", "switchyard_recording", "f"];
 
 /// Sets of headings, in lower case and without blanks, that identify a kind.
@@ -66,12 +66,12 @@ fn detect_table(lines: &[&str]) -> Option<ForeignFile> {
     let header = lines.first()?.to_lowercase().replace([' ', '"'], "");
     let has_heading = |heading: &&str| header.split([',', ';', '\t']).any(|cell| cell == *heading);
     let (kind, _) = HEADINGS.iter().find(|(_, headings)| headings.iter().all(has_heading))?;
-    // With a column of lengths added, it is a table of tasks.
+    // If the user has added a length column, the file is a valid task table.
     table::read(&lines.join("\n")).is_err().then_some(*kind)
 }
 
 fn detect_log(head: &str, lines: &[&str]) -> Option<ForeignFile> {
-    // Vector clocks and Jepsen's events make a log one that the laboratory reads.
+    // Logs with vector clocks or Jepsen events are supported, so do not reject them.
     if head.contains("{\"") || head.contains(":invoke") {
         return None;
     }

@@ -1,7 +1,6 @@
-//! Admission: from a pod as it is written to the pod that the scheduler sees, or to the reason why it is not created.
+//! Admission control: turns a pod spec into the pod that the scheduler sees, or into the reason for rejecting it.
 //!
-//! Priority classes, runtime classes and limit ranges apply to new pods; an existing pod keeps what it was given. A class is
-//! known to be missing only when the files have others of its kind. Quotas come last, and are in [`super::quota`].
+//! Priority classes, runtime classes and limit ranges apply to new pods; an existing pod keeps the values that it was admitted with. A class counts as missing only if the files define other classes of the same kind. Quotas are applied last, in [`super::quota`].
 
 use super::limits::{self, LimitRangeItem};
 use super::object::Object;
@@ -21,7 +20,7 @@ const RUNTIME_CLASS: &str = "RuntimeClass";
 pub enum PodStage {
     /// The pod is in the cluster.
     Existing,
-    /// It is about to be created.
+    /// The pod is about to be created.
     New,
 }
 
@@ -30,28 +29,28 @@ pub enum PodStage {
 pub struct AdmittedPod {
     pub template: PodTemplate,
     pub charge: QuotaCharge,
-    /// The classes that it names and of whose kind the files have none, each by kind and name.
+    /// The kind and name of each class that the pod refers to and that cannot be checked, because the files do not list the classes of that kind.
     pub unknown_classes: Vec<(&'static str, String)>,
-    /// Why such a pod is not created. It does not remove one that exists.
+    /// The reason why the API server would reject the pod. Existing pods are not removed because of it.
     pub denial: Option<Denial>,
 }
 
-/// The reason why the API server refuses a pod. `who` is a container's name, or `Pod`.
+/// The reason why the API server rejects a pod. `subject` is a container's name, or `Pod`.
 #[derive(Clone, Debug)]
 pub enum Denial {
     NoSuchClass {
         kind: &'static str,
         name: String,
     },
-    /// `what` is the bound with its resource; for a ratio, the resource alone.
+    /// A violation of a LimitRange. `detail` is the bound with its resource name, or only the resource name for a ratio.
     LimitRange {
         range: String,
-        who: String,
+        /*>>subject*/ who: String,
         bound: LimitBound,
-        what: String,
+        /*>>detail*/ what: String,
     },
     AboveLimit {
-        who: String,
+        /*>>subject*/ who: String,
         request: String,
         limit: String,
     },
@@ -65,10 +64,10 @@ pub enum LimitBound {
     Ratio,
 }
 
-/// A PriorityClass or a RuntimeClass, with what it puts into a pod.
+/// A PriorityClass or a RuntimeClass, with the values that it sets on a pod.
 #[derive(Clone, Debug)]
 struct Class {
-    /// The global default has the empty name.
+    /// The name of the class, which is empty for the global default.
     name: String,
     template: PodTemplate,
 }
@@ -76,7 +75,7 @@ struct Class {
 /// The objects by which the API server changes or refuses pods.
 #[derive(Clone, Debug, Default)]
 pub struct Admission {
-    /// True when the files are not a whole cluster, so that no class is known to be missing.
+    /// Whether the files describe only part of a cluster, in which case no class counts as missing.
     pub(super) is_partial: bool,
     priorities: Vec<Class>,
     runtimes: Vec<Class>,
@@ -86,7 +85,7 @@ pub struct Admission {
 }
 
 impl Admission {
-    /// Takes note of a class or a limit range. False for other kinds.
+    /// Records `object` if it is a PriorityClass, RuntimeClass or LimitRange. Returns whether it was one.
     pub fn try_add(&mut self, object: &Object) -> Result<bool, ReadError> {
         let node = object.node;
         let mut template = PodTemplate::default();
@@ -100,10 +99,10 @@ impl Admission {
                 self.priorities.push(Class { name: object.name()?, template });
             }
             RUNTIME_CLASS => {
-                template.overhead = read(node, "overhead", |it| quantities(it, "podFixed"))?.unwrap_or_default();
+                template.overhead = read(node, "overhead", |overhead| quantities(overhead, "podFixed"))?.unwrap_or_default();
                 read(node, "scheduling", |scheduling| {
                     template.node_selector = read(scheduling, "nodeSelector", labels)?.unwrap_or_default();
-                    tolerations(scheduling).map(|all| template.tolerations = all)
+                    tolerations(scheduling).map(|parsed| template.tolerations = parsed)
                 })?;
                 self.runtimes.push(Class { name: object.name()?, template });
             }
@@ -135,9 +134,9 @@ impl Admission {
             _ => find(&self.priorities, name).map(|class| (class.priority, class.never_preempts)),
         };
         let (priority, never_preempts) = class.unwrap_or_default();
-        let is_anew = stage == PodStage::New && spec.was_admitted && class.is_some();
-        pod.template.priority = spec.priority.filter(|_| !is_anew).unwrap_or(priority);
-        pod.template.never_preempts = spec.never_preempts.filter(|_| !is_anew).unwrap_or(never_preempts);
+        let is_readmitted = stage == PodStage::New && spec.was_admitted && class.is_some();
+        pod.template.priority = spec.priority.filter(|_| !is_readmitted).unwrap_or(priority);
+        pod.template.never_preempts = spec.never_preempts.filter(|_| !is_readmitted).unwrap_or(never_preempts);
         if class.is_some() || name.is_empty() {
             return None;
         }
@@ -160,8 +159,8 @@ impl Admission {
             Some(class) => {
                 pod.template.overhead.clone_from(&class.overhead);
                 pod.template.node_selector.extend(class.node_selector.clone());
-                let more = class.tolerations.iter().filter(|it| !spec.template.tolerations.contains(it));
-                pod.template.tolerations.extend(more.cloned());
+                let additions = class.tolerations.iter().filter(|toleration| !spec.template.tolerations.contains(toleration));
+                pod.template.tolerations.extend(additions.cloned());
             }
             None if self.has_all(&self.runtimes) => {
                 return Some(Denial::NoSuchClass { kind: RUNTIME_CLASS, name: name.clone() });
@@ -178,7 +177,7 @@ impl Admission {
     fn apply_limits(&self, spec: &PodSpec, stage: PodStage, pod: &mut AdmittedPod) -> Option<Denial> {
         let mut amounts = spec.amounts.clone();
         let limits = || self.limits.iter().filter(|limit| limit.namespace == spec.template.namespace);
-        // A pod of a cluster has been admitted, perhaps before there was a limit range.
+        // A pod from a live cluster was already admitted, perhaps before the limit range existed, so it gets no defaults.
         if stage == PodStage::New || !spec.was_admitted {
             limits().for_each(|limit| limit.give_defaults(&mut amounts));
         }
@@ -188,6 +187,7 @@ impl Admission {
         denial.or_else(|| limits::above_limit(&amounts))
     }
 
+    /// Returns whether `classes` can be taken as the cluster's complete list of that kind.
     fn has_all(&self, classes: &[Class]) -> bool {
         !self.is_partial && !classes.is_empty()
     }

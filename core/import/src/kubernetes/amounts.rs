@@ -11,7 +11,7 @@ use switchyard_base::yaml::{Node, ReadError};
 enum Role {
     Main,
     Init,
-    /// An init container that runs beside the containers, and beside the init containers that follow it.
+    /// An init container that keeps running alongside the main containers and later init containers.
     Sidecar,
 }
 
@@ -26,27 +26,26 @@ pub struct NamedContainer {
 /// The containers of a pod, and its pod-level resources.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Amounts {
-    /// The containers, then the init containers.
+    /// The main containers, followed by the init containers.
     pub containers: Vec<NamedContainer>,
     pub pod_level: Option<Container>,
 }
 
 impl Amounts {
-    /// With the API server's defaults: a limit is also the request where none is stated, for the pod where no container
-    /// states one.
-    pub(super) fn of(spec: &Node, on_error: OnError) -> Result<Self, ReadError> {
-        let mut containers = required(spec, "containers", |list| read_each(list, |it| read_container(it, Role::Main)))?;
-        containers.extend(read_list(spec, "initContainers", |it| {
+    /// Parses the resources of a pod `spec` with the API server's defaults. A container's request defaults to its limit. A pod-level request defaults to the pod-level limit if no container requests that resource.
+    /*>>from_spec*/ pub(super) fn of(spec: &Node, on_error: OnError) -> Result<Self, ReadError> {
+        let mut containers = required(spec, "containers", |list| read_each(list, |container| read_container(container, Role::Main)))?;
+        containers.extend(read_list(spec, "initContainers", |container| {
             read_container(
-                it,
-                if text_at(it, &["restartPolicy"]) == Some("Always") { Role::Sidecar } else { Role::Init },
+                container,
+                if text_at(container, &["restartPolicy"]) == Some("Always") { Role::Sidecar } else { Role::Init },
             )
         })?);
         let pod_level = read(spec, "resources", resources).or_else(|error| on_error(error).map(|()| None))?;
-        let mut pod_level = pod_level.filter(|it| *it != Container::default());
+        let mut pod_level = pod_level.filter(|amounts| *amounts != Container::default());
         if let Some(Container { requests, limits, .. }) = &mut pod_level {
             for (name, limit) in limits.iter() {
-                if !containers.iter().any(|part| part.amounts.requests.contains_key(name)) {
+                if !containers.iter().any(|container| container.amounts.requests.contains_key(name)) {
                     requests.entry(name.clone()).or_insert(*limit);
                 }
             }
@@ -54,49 +53,48 @@ impl Amounts {
         Ok(Self { containers, pod_level })
     }
 
-    /// During a resize in place a container holds the larger of what it asks for and what it has. What the kubelet has found
-    /// infeasible does not count.
+    /// Applies an in-place resize from the status of `pod`: each container holds the larger of its desired and actual requests. Desired requests that the kubelet found infeasible are ignored.
     pub fn resize(&mut self, pod: &Node) -> Result<(), ReadError> {
-        let is_infeasible = condition(pod, "PodResizePending").and_then(|it| text_at(it, &["reason"]))
+        let is_infeasible = condition(pod, "PodResizePending").and_then(|pending| text_at(pending, &["reason"]))
             == Some("Infeasible")
             || text_at(pod, &["status", "resize"]) == Some("Infeasible");
         for status in
             ["containerStatuses", "initContainerStatuses"].iter().flat_map(|key| list_at(pod, &["status", key]))
         {
-            let part = self
+            let container = self
                 .containers
                 .iter_mut()
-                .find(|it| it.role != Role::Init && text_at(status, &["name"]) == Some(&it.name));
-            let (Some(part), Some(actual)) = (part, at(status, &["resources"])) else { continue };
+                .find(|container| container.role != Role::Init && text_at(status, &["name"]) == Some(&container.name));
+            let (Some(container), Some(actual)) = (container, at(status, &["resources"])) else { continue };
             if is_infeasible {
-                part.amounts.requests.clear();
+                container.amounts.requests.clear();
             }
             for requests in [quantities(actual, "requests")?, quantities(status, "allocatedResources")?] {
-                merge(&mut part.amounts, &Container { requests, ..Container::default() }, i64::max);
+                merge(&mut container.amounts, &Container { requests, ..Container::default() }, i64::max);
             }
         }
         Ok(())
     }
 
-    /// Whether each container of a template is here, with all that it states.
+    /// Returns whether `self` has every container of `template`, with all the requests and limits that the template specifies.
     pub fn covers(&self, template: &Self) -> bool {
-        let has = |own: &Container, stated: &Container| {
-            let mut both = own.clone();
-            merge(&mut both, stated, |_, stated| stated);
-            both == *own
+        let includes = |actual: &Container, expected: &Container| {
+            let mut merged = actual.clone();
+            merge(&mut merged, expected, |_, expected| expected);
+            merged == *actual
         };
-        let is_here = |(place, stated): (usize, &NamedContainer)| {
-            let mut own = self.containers.iter().skip(if stated.name.is_empty() { place } else { 0 });
-            own.find(|own| own.name == stated.name).is_some_and(|own| has(&own.amounts, &stated.amounts))
+        let is_covered = |(index, expected): (usize, &NamedContainer)| {
+            let mut candidates = self.containers.iter().skip(if expected.name.is_empty() { index } else { 0 });
+            candidates.find(|actual| actual.name == expected.name).is_some_and(|actual| includes(&actual.amounts, &expected.amounts))
         };
-        template.containers.iter().enumerate().all(is_here)
+        template.containers.iter().enumerate().all(is_covered)
             && template
                 .pod_level
                 .as_ref()
-                .is_none_or(|stated| self.pod_level.as_ref().is_some_and(|own| has(own, stated)))
+                .is_none_or(|expected| self.pod_level.as_ref().is_some_and(|actual| includes(actual, expected)))
     }
 
-    /// Puts the containers into a template, and gives their requests and limits together, without the overhead.
+    /// Adds the containers to `pod`. Returns their total requests and limits, excluding the pod overhead.
     pub fn apply_to_template(&self, pod: &mut PodTemplate) -> Container {
         let mut sidecars = Container::default();
         let mut total = Container::default();
@@ -117,11 +115,11 @@ impl Amounts {
         total
     }
 
-    /// The names in the order in which [`Self::apply_to_template`] leaves the containers and then the init containers.
+    /// Returns the names of the containers and then the init containers, in the order used by [`Self::apply_to_template`].
     pub fn container_names(&self) -> Vec<String> {
-        let of = |is_init| self.containers.iter().filter(move |part| (part.role == Role::Init) == is_init);
-        let whole = self.pod_level.as_ref().map(|_| "spec.resources".to_owned());
-        of(false).chain(of(true)).map(|part| part.name.clone()).chain(whole).collect()
+        let select = |is_init| self.containers.iter().filter(move |container| (container.role == Role::Init) == is_init);
+        let pod_level = self.pod_level.as_ref().map(|_| "spec.resources".to_owned());
+        select(false).chain(select(true)).map(|container| container.name.clone()).chain(pod_level).collect()
     }
 }
 
@@ -129,18 +127,18 @@ fn read_container(node: &Node, role: Role) -> Result<NamedContainer, ReadError> 
     let mut amounts = read(node, "resources", resources)?.unwrap_or_default();
     amounts.image = read(node, "image", text)?.unwrap_or_default();
     let implied = Container { requests: amounts.limits.clone(), ..Container::default() };
-    merge(&mut amounts, &implied, |own, _| own);
-    Ok(NamedContainer { name: field(node, "name").and_then(|it| text(it).ok()).unwrap_or_default(), amounts, role })
+    merge(&mut amounts, &implied, |explicit, _| explicit);
+    Ok(NamedContainer { name: field(node, "name").and_then(|name| text(name).ok()).unwrap_or_default(), amounts, role })
 }
 
 fn resources(node: &Node) -> Result<Container, ReadError> {
     Ok(Container { image: String::new(), requests: quantities(node, "requests")?, limits: quantities(node, "limits")? })
 }
 
-pub(super) fn merge(into: &mut Container, other: &Container, both: fn(i64, i64) -> i64) {
-    for (own, more) in [(&mut into.requests, &other.requests), (&mut into.limits, &other.limits)] {
-        for (name, amount) in more {
-            own.entry(name.clone()).and_modify(|own| *own = both(*own, *amount)).or_insert(*amount);
+pub(super) fn merge(into: &mut Container, other: &Container, combine: fn(i64, i64) -> i64) {
+    for (target, source) in [(&mut into.requests, &other.requests), (&mut into.limits, &other.limits)] {
+        for (name, amount) in source {
+            target.entry(name.clone()).and_modify(|current| *current = combine(*current, *amount)).or_insert(*amount);
         }
     }
 }

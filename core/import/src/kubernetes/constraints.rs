@@ -1,4 +1,4 @@
-//! The scheduler's constraints as a scenario has them.
+//! Converts Kubernetes scheduling constraints to the scenario's types.
 //!
 //! A scenario has only labels, so namespaces, host ports and the names of nodes become labels too.
 
@@ -12,12 +12,12 @@ use switchyard_scenario::{
     PodPreference, PodTerm, ServiceSpec, Spread, Taint, TaintEffect, Toleration, TolerationOperator, Unsatisfied,
 };
 
-/// Gives a service the labels and constraints of `pod`, which admission has made of `spec`.
+/// Copies the labels and constraints of `pod` to `service`. `pod` is the result of admitting `spec`.
 pub fn apply(service: &mut ServiceSpec, spec: &PodSpec, pod: &PodTemplate, cx: &mut Context) {
     service.labels.clone_from(&pod.labels);
     service.node_selector.clone_from(&pod.node_selector);
     service.tolerations = tolerations(spec, pod, cx);
-    service.spread = pod.spread.iter().map(|it| spread(it, cx)).collect();
+    service.spread = pod.spread.iter().map(|constraint| spread(constraint, cx)).collect();
     let affinity = &mut service.affinity;
     affinity.node.required = match pod.node_affinity.required.as_deref() {
         Some([]) => vec![match_nothing()],
@@ -55,23 +55,23 @@ pub fn scenario_taint(taint: &kube::Taint) -> Taint {
     Taint { key: taint.key.clone(), value: taint.value.clone(), effect: effect(taint.effect) }
 }
 
-/// That a label has one of some values.
+/// Returns an expression that requires the label `key` to have one of `values`.
 pub fn one_of(key: &str, values: Vec<String>) -> Expression {
     Expression { key: key.to_owned(), values, ..Expression::default() }
 }
 
-/// No two containers of the service share a node.
+/// Adds an anti-affinity rule so that no two containers of `service` share a node.
 pub fn add_anti_affinity(service: &mut ServiceSpec) {
     let mut labels = service.labels.clone();
     labels.entry("service".to_owned()).or_insert_with(|| service.name.clone());
-    let own = labels.into_iter().map(|(key, value)| one_of(&key, vec![value])).collect();
-    service.affinity.anti.required.push(PodTerm { labels: own, ..PodTerm::default() });
+    let selector = labels.into_iter().map(|(key, value)| one_of(&key, vec![value])).collect();
+    service.affinity.anti.required.push(PodTerm { labels: selector, ..PodTerm::default() });
 }
 
-/// A pod has a label for each of its host ports, and one that takes all of a port avoids the pods with that label.
+/// Models host ports: a pod gets a label for each port, and has anti-affinity to that label if it needs the port exclusively.
 fn take_ports(service: &mut ServiceSpec, spec: &PodSpec, cx: &mut Context) {
     let entries = service.labels.len().max(service.affinity.anti.required.len()) + spec.ports.len();
-    // Made-up machines are counted by what keeps the containers of one service apart.
+    // The number of generated machines depends on each service's anti-affinity to itself, so use that form if there are no nodes.
     if cx.nodes.is_empty() || entries >= ENTRIES_MAX {
         if !cx.nodes.is_empty() {
             cx.ignored.add(format!("{} has too many host ports: only its own pods compete for them", service.name));
@@ -89,7 +89,7 @@ fn take_ports(service: &mut ServiceSpec, spec: &PodSpec, cx: &mut Context) {
     }
 }
 
-/// The only field of a node is its name.
+/// Converts a node selector term. The only selectable field is the node's name, which becomes the hostname label.
 fn node_term(term: &NodeTerm, cx: &Context) -> Match {
     let mut fields = expressions(&term.fields);
     for field in fields.iter_mut().filter(|field| field.key == "metadata.name") {
@@ -105,9 +105,9 @@ fn pod_affinity(
     cx: &mut Context,
 ) -> PodAffinity {
     let required = required.iter().map(|term| pod_term(term, cx)).collect();
-    let preference = |it: &kube::Weighted<kube::PodTerm>| {
-        let PodTerm { labels, topology, match_label_keys, mismatch_label_keys } = pod_term(&it.term, cx);
-        PodPreference { weight: it.weight as u8, labels, topology, match_label_keys, mismatch_label_keys }
+    let preference = |weighted: &kube::Weighted<kube::PodTerm>| {
+        let PodTerm { labels, topology, match_label_keys, mismatch_label_keys } = pod_term(&weighted.term, cx);
+        PodPreference { weight: weighted.weight as u8, labels, topology, match_label_keys, mismatch_label_keys }
     };
     PodAffinity { required, preferred: preferred.iter().map(preference).collect() }
 }
@@ -121,15 +121,15 @@ fn pod_term(term: &kube::PodTerm, cx: &mut Context) -> PodTerm {
     }
 }
 
-/// The namespaces in which an affinity looks for pods, as a condition on the labels of the pods.
+/// Returns the namespaces that an affinity `term` applies to, as a condition on pod labels.
 fn namespaces(term: &kube::PodTerm, cx: &mut Context) -> Match {
     let is_selected = |(name, labels): &(&String, &kube::Labels)| match &term.namespace_selector {
         None if term.namespaces.is_empty() => **name == cx.namespace,
-        selector => term.namespaces.contains(name) || selector.as_ref().is_some_and(|it| it.matches(labels)),
+        selector => term.namespaces.contains(name) || selector.as_ref().is_some_and(|selector| selector.matches(labels)),
     };
     let (selected, others): (Vec<_>, Vec<_>) = cx.namespaces.iter().partition(is_selected);
     let names =
-        |all: Vec<(&String, _)>| one_of(NAMESPACE_LABEL, all.into_iter().map(|(name, _)| name.clone()).collect());
+        |namespaces: Vec<(&String, _)>| one_of(NAMESPACE_LABEL, namespaces.into_iter().map(|(name, _)| name.clone()).collect());
     let needs_labels = term.namespace_selector.iter().flat_map(Selector::parts).any(|(key, ..)| key != NAMESPACE_LABEL);
     // The namespaces of a manifest may have labels that it does not show.
     if needs_labels && cx.nodes.is_empty() || selected.len().min(others.len()) > ENTRIES_MAX {
@@ -144,39 +144,39 @@ fn namespaces(term: &kube::PodTerm, cx: &mut Context) -> Match {
     }
 }
 
-/// What no pod or node matches, like a selector that is not there.
+/// Returns a selector that matches no pod or node, like an absent selector in Kubernetes.
 pub fn match_nothing() -> Match {
-    let has = |operator| Expression { key: "service".to_owned(), operator, values: Vec::new() };
-    vec![has(Operator::Exists), has(Operator::DoesNotExist)]
+    let expression = |operator| Expression { key: "service".to_owned(), operator, values: Vec::new() };
+    vec![expression(Operator::Exists), expression(Operator::DoesNotExist)]
 }
 
 fn tolerations(spec: &PodSpec, pod: &PodTemplate, cx: &Context) -> Vec<Toleration> {
-    // A toleration of a lost node for a time is the service's eviction delay.
-    let is_delay = |it: &&kube::Toleration| {
-        let is_of_loss = [NOT_READY, UNREACHABLE].contains(&it.key.as_str()) && it.effect == Some(Effect::NoExecute);
-        is_of_loss && spec.unreachable_seconds.is_some()
+    // A time-limited toleration of a lost node becomes the service's eviction delay instead.
+    let is_delay = |toleration: &&kube::Toleration| {
+        let is_for_lost_node = [NOT_READY, UNREACHABLE].contains(&toleration.key.as_str()) && toleration.effect == Some(Effect::NoExecute);
+        is_for_lost_node && spec.unreachable_seconds.is_some()
     };
-    let mut all = Vec::new();
-    for own in pod.tolerations.iter().filter(|it| !is_delay(it)) {
-        let with = |operator, key: &str, value: &str| Toleration {
+    let mut converted = Vec::new();
+    for original in pod.tolerations.iter().filter(|toleration| !is_delay(toleration)) {
+        let build = |operator, key: &str, value: &str| Toleration {
             key: key.to_owned(),
             operator,
             value: value.to_owned(),
-            effect: own.effect.map(effect),
+            effect: original.effect.map(effect),
         };
-        match own.operator {
-            kube::TolerationOperator::Equal => all.push(with(TolerationOperator::Equal, &own.key, &own.value)),
-            kube::TolerationOperator::Exists => all.push(with(TolerationOperator::Exists, &own.key, &own.value)),
-            // A scenario compares no numbers, so it lists the taints that pass.
+        match original.operator {
+            kube::TolerationOperator::Equal => converted.push(build(TolerationOperator::Equal, &original.key, &original.value)),
+            kube::TolerationOperator::Exists => converted.push(build(TolerationOperator::Exists, &original.key, &original.value)),
+            // A scenario's tolerations cannot compare numbers, so list each tolerated taint.
             kube::TolerationOperator::Lt | kube::TolerationOperator::Gt => {
-                for taint in cx.nodes.values().flat_map(|node| &node.taints).filter(|taint| own.tolerates(taint)) {
-                    let equal = with(TolerationOperator::Equal, &taint.key, &taint.value);
-                    all.extend((!all.contains(&equal)).then_some(equal));
+                for taint in cx.nodes.values().flat_map(|node| &node.taints).filter(|taint| original.tolerates(taint)) {
+                    let equal = build(TolerationOperator::Equal, &taint.key, &taint.value);
+                    converted.extend((!converted.contains(&equal)).then_some(equal));
                 }
             }
         }
     }
-    all
+    converted
 }
 
 fn effect(effect: Effect) -> TaintEffect {
@@ -189,11 +189,11 @@ fn effect(effect: Effect) -> TaintEffect {
 
 fn spread(spread: &SpreadConstraint, cx: &Context) -> Spread {
     let mut labels = spread.selector.as_ref().map_or_else(match_nothing, expressions);
-    // A selector that asks for nothing counts no pods, which is upstream's rule.
+    // An empty selector counts no pods, as in Kubernetes, so it must stay empty.
     if cx.namespaces.len() > 1 && !(labels.is_empty() && spread.match_label_keys.is_empty()) {
         labels.push(one_of(NAMESPACE_LABEL, vec![cx.namespace.clone()]));
     }
-    // A scenario has fewer containers and nodes than this, so a larger number means the same.
+    // A scenario has fewer than `u16::MAX` containers and nodes, so clamping changes nothing.
     let bounded = |number: u32| u16::try_from(number).unwrap_or(u16::MAX);
     Spread {
         max_skew: bounded(spread.max_skew),

@@ -1,6 +1,6 @@
-//! Which pods are created. A scenario has no admission, so a service gets only the replicas that admission lets in.
+//! Decides which pods are created. A scenario has no admission control, so a service gets only the replicas that would be admitted.
 //!
-//! Existing pods count first, then the workloads in the order of the file. A job gives its share of a quota back when it ends.
+//! Quotas are charged for existing pods first, then for the workloads in file order. A job releases its share of a quota when it ends.
 
 use super::admission::{AdmittedPod, Denial, LimitBound, PRIORITY_CLASS};
 use super::constraints::{add_anti_affinity, match_nothing};
@@ -27,33 +27,33 @@ pub fn admit_replicas(services: &mut [NamespacedService], quotas: &mut [Quota], 
     }
 }
 
-/// The containers of a service are alike, so replicas without a node that differ from those with one become a second service.
-pub fn split_unplaced(made: &mut ConvertedService, cx: &mut Context) -> Option<ServiceSpec> {
-    let ConvertedService { service, next_pod, existing_pods, is_held, .. } = made;
+/// Splits the unscheduled replicas into a second service if they differ from the scheduled ones, because all containers of a service are identical.
+pub fn split_unplaced(converted: &mut ConvertedService, cx: &mut Context) -> Option<ServiceSpec> {
+    let ConvertedService { service, next_pod, existing_pods, is_held, .. } = converted;
     let placed = service.placed_on.len() as u16;
     if service.kind == ServiceKind::Daemon || service.replicas <= placed || placed == 0 && !*is_held {
         return None;
     }
-    let mut rest = ServiceSpec { replicas: service.replicas - placed, placed_on: Vec::new(), ..service.clone() };
-    set_demand(&mut rest, existing_pods.get(usize::from(placed > 0)).map_or(next_pod, |(pending, _)| pending));
+    let mut unplaced = ServiceSpec { replicas: service.replicas - placed, placed_on: Vec::new(), ..service.clone() };
+    set_demand(&mut unplaced, existing_pods.get(usize::from(placed > 0)).map_or(next_pod, |(pending, _)| pending));
     if *is_held {
-        cx.ignored.add(format!("pods of {} wait for a scheduling gate or a volume: no node matches them", rest.name));
-        rest.affinity.node.required = vec![match_nothing()];
-    } else if rest.requests != service.requests && service.kind == ServiceKind::Service {
-        cx.ignored.add(format!("the new pods of {} ask for other amounts: they are a service of their own", rest.name));
+        cx.ignored.add(format!("pods of {} wait for a scheduling gate or a volume: no node matches them", unplaced.name));
+        unplaced.affinity.node.required = vec![match_nothing()];
+    } else if unplaced.requests != service.requests && service.kind == ServiceKind::Service {
+        cx.ignored.add(format!("the new pods of {} ask for other amounts: they are a service of their own", unplaced.name));
     } else {
         return None;
     }
     if placed == 0 {
-        *service = rest;
+        *service = unplaced;
         return None;
     }
     service.replicas = placed;
-    Some(rest)
+    Some(unplaced)
 }
 
-fn admit(made: &mut ConvertedService, quotas: &mut [Quota], cx: &mut Context) {
-    let ConvertedService { service, next_pod: AdmittedPod { template, charge, denial, .. }, existing_pods, .. } = made;
+fn admit(converted: &mut ConvertedService, quotas: &mut [Quota], cx: &mut Context) {
+    let ConvertedService { service, next_pod: AdmittedPod { template, charge, denial, .. }, existing_pods, .. } = converted;
     let is_job = service.kind == ServiceKind::Job;
     let wanted = match service.kind {
         ServiceKind::Daemon if cx.nodes.is_empty() => assumed::NODE_COUNT.into(),
@@ -63,18 +63,18 @@ fn admit(made: &mut ConvertedService, quotas: &mut [Quota], cx: &mut Context) {
     };
     let existing_pods: usize = existing_pods.iter().map(|(_, count)| count).sum();
     let missing = wanted.saturating_sub(existing_pods) as i64;
-    let tightest = quota::tightest_quota(quotas, charge).filter(|(_, room)| *room < missing);
-    let (room, cause) = match (&*denial, tightest) {
+    let tightest = quota::tightest_quota(quotas, charge).filter(|(_, allowed)| *allowed < missing);
+    let (allowed, cause) = match (&*denial, tightest) {
         (Some(denial), _) if missing > 0 => (0, Some(denial_text(denial))),
-        (_, Some((quota, room))) => (room, Some(quota_text(quota, charge))),
+        (_, Some((quota, allowed))) => (allowed, Some(quota_text(quota, charge))),
         _ => (missing, None),
     };
     if !is_job {
-        quota::charge(quotas, charge, room);
+        quota::charge(quotas, charge, allowed);
     }
     let Some(cause) = cause else { return };
     let name = &service.name;
-    let created = u16::try_from(existing_pods + room as usize).unwrap_or(u16::MAX);
+    let created = u16::try_from(existing_pods + allowed as usize).unwrap_or(u16::MAX);
     if is_job && created > 0 && denial.is_none() {
         cx.ignored.add(format!("the parallelism of {name} is {created}, not {wanted}: {cause}"));
         service.parallelism = Some(created);
@@ -85,14 +85,14 @@ fn admit(made: &mut ConvertedService, quotas: &mut [Quota], cx: &mut Context) {
         _ => format!("{name} gets only {created} of its {wanted} pods: {cause}"),
     });
     service.replicas = created;
-    // A daemon has a container on every node that takes it, and no number of replicas.
+    // A daemon runs on every eligible node and has no replica count, so limit it as an ordinary service.
     if service.kind == ServiceKind::Daemon {
         service.kind = ServiceKind::Service;
         add_anti_affinity(service);
     }
 }
 
-/// The DaemonSet controller tolerates the conditions of nodes by itself.
+/// Returns whether a DaemonSet would create `pod` on `node`. Its controller tolerates node condition taints automatically.
 fn gets_daemon(node: &Node, pod: &PodTemplate) -> bool {
     let is_tolerated = |taint: &Taint| {
         taint.effect == Effect::PreferNoSchedule
@@ -104,7 +104,7 @@ fn gets_daemon(node: &Node, pod: &PodTemplate) -> bool {
         && node.taints.iter().all(is_tolerated)
 }
 
-/// Existing pods show what their classes gave them.
+/// Adds a note for each class that is not in the file, unless existing pods already show its effect.
 fn note_unknown_classes(
     ConvertedService { service, next_pod, existing_pods, .. }: &ConvertedService,
     cx: &mut Context,
@@ -123,12 +123,12 @@ fn note_unknown_classes(
 fn denial_text(denial: &Denial) -> String {
     match denial {
         Denial::NoSuchClass { kind, name } => format!("the {kind} {name} is not among those of the cluster"),
-        Denial::AboveLimit { who, request, limit } => format!("{who} asks for {request}, and its limit is {limit}"),
-        Denial::LimitRange { range, who, bound, what } => match bound {
-            LimitBound::Min => format!("the LimitRange {range} requires {who} to request at least {what}"),
-            LimitBound::Max => format!("the LimitRange {range} requires {who} to have a limit of at most {what}"),
+        Denial::AboveLimit { who: subject, request, limit } => format!("{subject} asks for {request}, and its limit is {limit}"),
+        Denial::LimitRange { range, who: subject, bound, what: detail } => match bound {
+            LimitBound::Min => format!("the LimitRange {range} requires {subject} to request at least {detail}"),
+            LimitBound::Max => format!("the LimitRange {range} requires {subject} to have a limit of at most {detail}"),
             LimitBound::Ratio => {
-                format!("the LimitRange {range} requires {who} to have a {what} limit nearer to its request")
+                format!("the LimitRange {range} requires {subject} to have a {detail} limit nearer to its request")
             }
         },
     }
@@ -136,11 +136,11 @@ fn denial_text(denial: &Denial) -> String {
 
 fn quota_text(quota: &Quota, pod: &QuotaCharge) -> String {
     let Quota { name, resource, .. } = quota;
-    let [hard, used, asked] = [quota.hard, quota.used, quota.usage_of(pod)].map(|it| amount(resource, it));
+    let [hard, used, requested] = [quota.hard, quota.used, quota.usage_of(pod)].map(|value| amount(resource, value));
     match quota.container_lacking_resource(pod) {
         Some(_) => format!("the ResourceQuota {name} requires every container to state {resource}"),
         None => {
-            format!("the ResourceQuota {name} limits {resource} to {hard}; {used} is used, and each pod needs {asked}")
+            format!("the ResourceQuota {name} limits {resource} to {hard}; {used} is used, and each pod needs {requested}")
         }
     }
 }

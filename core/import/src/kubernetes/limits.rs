@@ -16,23 +16,22 @@ use switchyard_base::yaml::{Node, Pair, ReadError};
 pub struct LimitRangeItem {
     pub namespace: String,
     name: String,
-    /// `Container`, `Pod` or `PersistentVolumeClaim`.
+    /// The entry's `type`: `Container`, `Pod` or `PersistentVolumeClaim`.
     kind: String,
     defaults: Container,
     min: Quantities,
     max: Quantities,
-    /// By what a limit may exceed its request.
+    /// The maximum ratio of limit to request, for each resource.
     ratios: Vec<(String, f64)>,
 }
 
 impl LimitRangeItem {
-    /// With the API server's defaults: the limit is `default`, else `max`; the request `defaultRequest`, else the limit,
-    /// else `min`.
+    /// Parses the entries of a LimitRange with the API server's defaults. The default limit is `default`, or else `max`. The default request is `defaultRequest`, or else the default limit, or else `min`.
     pub fn read_all(object: &Object) -> Result<Vec<Self>, ReadError> {
         let namespace = object.namespace()?;
         let name = object.name()?;
         let ratio = |pair: &Pair| Ok((pair.key.to_string(), quantity(&pair.node)?));
-        let one = |node: &Node| {
+        let read_item = |node: &Node| {
             let min = quantities(node, "min")?;
             let max = quantities(node, "max")?;
             let mut defaults = Container { requests: min.clone(), limits: max.clone(), ..Container::default() };
@@ -45,57 +44,57 @@ impl LimitRangeItem {
             let name = name.clone();
             Ok(Self { namespace, name, kind, defaults, min, max, ratios: ratios.unwrap_or_default() })
         };
-        required(object.node, "spec", |spec| read_list(spec, "limits", one))
+        required(object.node, "spec", |spec| read_list(spec, "limits", read_item))
     }
 
-    pub fn give_defaults(&self, amounts: &mut Amounts) {
+    /*>>apply_defaults*/ pub fn give_defaults(&self, amounts: &mut Amounts) {
         if self.kind == "Container" {
-            amounts.containers.iter_mut().for_each(|part| merge(&mut part.amounts, &self.defaults, |own, _| own));
+            amounts.containers.iter_mut().for_each(|container| merge(&mut container.amounts, &self.defaults, |explicit, _| explicit));
         }
     }
 
-    /// Why it refuses a pod of these containers, which have `total` together.
+    /// Returns the reason why this entry rejects a pod with `amounts`, if any. `total` is the total for the whole pod.
     pub fn denial(&self, amounts: &Amounts, total: &Container) -> Option<Denial> {
         match self.kind.as_str() {
             "Container" => {
-                amounts.containers.iter().find_map(|part| self.violation(display_name(&part.name), &part.amounts))
+                amounts.containers.iter().find_map(|container| self.violation(display_name(&container.name), &container.amounts))
             }
             "Pod" => self.violation("Pod", total),
             _ => None,
         }
     }
 
-    fn violation(&self, who: &str, Container { requests, limits, .. }: &Container) -> Option<Denial> {
-        let denial = |bound, what| Denial::LimitRange { range: self.name.clone(), who: who.to_owned(), bound, what };
-        let is_below = |(name, min): &(&String, &i64)| requests.get(*name).is_none_or(|own| own < min);
+    fn violation(&self, subject: &str, Container { requests, limits, .. }: &Container) -> Option<Denial> {
+        let denial = |bound, detail| Denial::LimitRange { range: self.name.clone(), who: subject.to_owned(), bound, what: detail };
+        let is_below = |(name, min): &(&String, &i64)| requests.get(*name).is_none_or(|request| request < min);
         let is_above = |(name, max): &(&String, &i64)| limits.get(*name).max(requests.get(*name)) > Some(max);
         let is_unlimited = |(name, _): &(&String, &i64)| !limits.contains_key(*name);
-        let is_apart = |(name, ratio): &&(String, f64)| match (requests.get(name), limits.get(name)) {
+        let exceeds_ratio = |(name, ratio): &&(String, f64)| match (requests.get(name), limits.get(name)) {
             (Some(request @ 1..), Some(limit @ 1..)) => *limit as f64 / *request as f64 > *ratio,
             _ => true,
         };
         if let Some((name, min)) = self.min.iter().find(is_below) {
             return Some(denial(LimitBound::Min, format_with_resource(name, *min)));
         }
-        if let Some((name, max)) = self.max.iter().find(|it| is_above(it) || is_unlimited(it)) {
+        if let Some((name, max)) = self.max.iter().find(|bound| is_above(bound) || is_unlimited(bound)) {
             return Some(denial(LimitBound::Max, format_with_resource(name, *max)));
         }
-        self.ratios.iter().find(is_apart).map(|(name, _)| denial(LimitBound::Ratio, name.clone()))
+        self.ratios.iter().find(exceeds_ratio).map(|(name, _)| denial(LimitBound::Ratio, name.clone()))
     }
 }
 
-/// A default limit may be below a stated request, and then the pod is invalid.
+/// Returns a denial if a container's request exceeds its limit, which can happen when the limit is a default.
 pub fn above_limit(amounts: &Amounts) -> Option<Denial> {
-    amounts.containers.iter().find_map(|part| {
-        let Container { requests, limits, .. } = &part.amounts;
+    amounts.containers.iter().find_map(|container| {
+        let Container { requests, limits, .. } = &container.amounts;
         let (name, limit) = limits.iter().find(|(name, limit)| requests.get(*name) > Some(limit))?;
         let request = format_with_resource(name, requests[name]);
         let limit = amount(name, *limit);
-        Some(Denial::AboveLimit { who: display_name(&part.name).to_owned(), request, limit })
+        Some(Denial::AboveLimit { who: display_name(&container.name).to_owned(), request, limit })
     })
 }
 
-/// Files that were written by hand may leave containers without names.
+/// Returns the container's name, or a placeholder, since hand-written files may omit the name.
 fn display_name(container: &str) -> &str {
     if container.is_empty() { "Container" } else { container }
 }

@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{EvictionDelay, HOSTNAME, Match, Portion, ServiceKind, UpdateStrategy};
 
-/// Kinds that make one service, and may own others of them.
+/// The controller kinds that each become one service. They may own other controllers.
 const CONTROLLER_KINDS: [&str; 10] = [
     "CloneSet",
     "CronJob",
@@ -28,27 +28,29 @@ const CONTROLLER_KINDS: [&str; 10] = [
     "Rollout",
     "StatefulSet",
 ];
+/// The maximum number of owner references followed from one object.
+const OWNER_DEPTH_MAX: usize = 8;
 
-/// The objects of a file that make pods, and the pods that there are.
+/// The objects of a file, with the existing pods grouped by their top-level owner.
 #[derive(Default)]
 pub struct Cluster<'o, 'n, 'a> {
-    /// What nothing in the file has made, with the pods that it has; and all else that is no pod and owned by nothing.
+    /// The top-level objects, which no controller in the file owns, each with its existing pods. Includes objects that are not workloads.
     pub roots: Vec<(&'o Object<'n, 'a>, Vec<Pod<'o, 'n, 'a>>)>,
-    /// Pods by their makers, which are not in the file.
+    /// The pods whose owner is not in the file, grouped by owner.
     pub orphans: BTreeMap<Key, Vec<Pod<'o, 'n, 'a>>>,
-    /// How many pods and jobs have come to their end.
+    /// The number of finished pods and jobs.
     pub finished: usize,
 }
 
-/// A pod that there is.
+/// A pod that exists in the cluster.
 pub struct Pod<'o, 'n, 'a> {
     object: &'o Object<'n, 'a>,
-    /// Where it is; without it, it waits for a node.
+    /// The name of the node that the pod is bound to, or `None` if it is pending.
     node: Option<String>,
 }
 
 impl Pod<'_, '_, '_> {
-    /// Its spec without its node, which was the scheduler's choice.
+    /// Returns the pod's spec without `nodeName`, which was the scheduler's choice and is not a constraint.
     fn spec(&self, cx: &mut Context) -> Result<PodSpec, ReadError> {
         let spec = read_spec(self.object.node, cx).map_err(|error| self.object.locate(error))?;
         Ok(PodSpec { node_name: None, ..spec })
@@ -65,51 +67,52 @@ impl Pod<'_, '_, '_> {
     }
 }
 
-/// Finds out what belongs to what.
+/// Groups the pods among `objects` under their top-level owners.
 pub fn group_by_owner<'o, 'n, 'a>(objects: &'o [Object<'n, 'a>]) -> Result<Cluster<'o, 'n, 'a>, ReadError> {
-    let mut makers = BTreeMap::new();
+    let mut controllers = BTreeMap::new();
     let mut owners = Vec::new();
-    for (place, object) in objects.iter().enumerate() {
+    for (index, object) in objects.iter().enumerate() {
         owners.push(object.owner().map_err(|error| object.locate(error))?);
         if CONTROLLER_KINDS.contains(&object.kind.as_str()) && object.group != job::VOLCANO {
-            makers.insert(object.key().map_err(|error| object.locate(error))?, place);
+            controllers.insert(object.key().map_err(|error| object.locate(error))?, index);
         }
     }
-    let owned: BTreeSet<&Key> = owners.iter().flatten().collect();
-    // Owners are followed as far as the file has them. No chain of Kubernetes is as long as this.
+    let owner_keys: BTreeSet<&Key> = owners.iter().flatten().collect();
+    // Follow owner references as far as the file has them. No real chain is as long as the limit.
     let root = |first: usize| {
-        (0..8).fold(first, |place, _| owners[place].as_ref().and_then(|it| makers.get(it)).copied().unwrap_or(place))
+        (0..OWNER_DEPTH_MAX).fold(first, |index, _| owners[index].as_ref().and_then(|owner| controllers.get(owner)).copied().unwrap_or(index))
     };
     let mut cluster = Cluster::default();
-    let mut places = BTreeMap::new();
-    for (place, object) in objects.iter().enumerate() {
+    let mut root_indices = BTreeMap::new();
+    for (index, object) in objects.iter().enumerate() {
         let is_root = match object.kind.as_str() {
-            "Pod" => owners[place].is_none(),
-            _ => root(place) == place && !is_replaced(object, &owned),
+            "Pod" => owners[index].is_none(),
+            _ => root(index) == index && !is_replaced(object, &owner_keys),
         };
         if has_finished(object)? {
             cluster.finished += 1;
         } else if is_root {
-            places.insert(place, cluster.roots.len());
+            root_indices.insert(index, cluster.roots.len());
             cluster.roots.push((object, Vec::new()));
         }
     }
-    for (place, object) in objects.iter().enumerate().filter(|(_, object)| object.kind == "Pod") {
+    // Attach the pods in a second pass, because a pod may precede its owner in the file.
+    for (index, object) in objects.iter().enumerate().filter(|(_, object)| object.kind == "Pod") {
         if has_finished(object)? {
             continue;
         }
         let spec = field(object.node, "spec");
         let node = spec.map(|spec| read(spec, "nodeName", text)).transpose().map_err(|error| object.locate(error))?;
         let pod = Pod { object, node: node.flatten().filter(|name| !name.is_empty()) };
-        match &owners[place] {
+        match &owners[index] {
             None if field(object.node, "status").is_none() => {}
             None if pod.node.is_none() && at(object.node, &["status", "phase"]).is_none() => {}
-            None => cluster.roots[places[&place]].1.push(pod),
+            None => cluster.roots[root_indices[&index]].1.push(pod),
             Some(owner) => {
-                match makers.get(owner).or_else(|| makers.get(&object.deployment(owner)?)).map(|it| root(*it)) {
-                    Some(maker) => {
-                        if let Some(place) = places.get(&maker) {
-                            cluster.roots[*place].1.push(pod);
+                match controllers.get(owner).or_else(|| controllers.get(&object.deployment(owner)?)).map(|controller| root(*controller)) {
+                    Some(controller) => {
+                        if let Some(root_index) = root_indices.get(&controller) {
+                            cluster.roots[*root_index].1.push(pod);
                         }
                     }
                     None => {
@@ -122,20 +125,20 @@ pub fn group_by_owner<'o, 'n, 'a>(objects: &'o [Object<'n, 'a>]) -> Result<Clust
     Ok(cluster)
 }
 
-/// Whether an object is a pod or makes some.
+/// Returns whether `object` is a pod or creates pods.
 pub fn makes_pods(object: &Object) -> bool {
     let kind = object.kind.as_str();
-    let is_maker = kind == "Pod" || CONTROLLER_KINDS.contains(&kind) || kind.ends_with("Job") || kind == "JobSet";
-    is_maker || object.group == "serving.knative.dev"
+    let is_workload = kind == "Pod" || CONTROLLER_KINDS.contains(&kind) || kind.ends_with("Job") || kind == "JobSet";
+    is_workload || object.group == "serving.knative.dev"
 }
 
-/// Whether a pod or a job has come to its end, or is being taken away: it holds no room.
+/// Returns whether `object` is a finished pod or job, or a pod that is being deleted. Such objects hold no resources.
 fn has_finished(object: &Object) -> Result<bool, ReadError> {
     let metadata = field(object.node, "metadata");
     let status = field(object.node, "status");
     let is_true = |condition: &Node| {
-        let is = |key, word| matches!(condition.get(key).map(|it| &it.value), Some(Value::Text(text)) if text == word);
-        (is("type", "Complete") || is("type", "Failed")) && is("status", "True")
+        let has_field = |key, expected| matches!(condition.get(key).map(|node| &node.value), Some(Value::Text(text)) if text == expected);
+        (has_field("type", "Complete") || has_field("type", "Failed")) && has_field("status", "True")
     };
     Ok(match object.kind.as_str() {
         "Pod" => {
@@ -151,21 +154,19 @@ fn has_finished(object: &Object) -> Result<bool, ReadError> {
     })
 }
 
-/// Whether what an object has made is in the file and says it all: old ReplicaSets have nothing, and jobs of several kinds
-/// of pods are known by their pods.
-fn is_replaced(object: &Object, owned: &BTreeSet<&Key>) -> bool {
+/// Returns whether other objects make `object` redundant: it is an old ReplicaSet with no replicas, or a job with several roles whose dependents are in the file.
+fn is_replaced(object: &Object, owner_keys: &BTreeSet<&Key>) -> bool {
     let replicas = || field(object.node, "spec").and_then(|spec| spec.get("replicas")).map(|replicas| &replicas.value);
     match object.kind.as_str() {
         "ReplicaSet" => {
             object.owner().is_ok_and(|owner| owner.is_some()) && matches!(replicas(), Some(Value::Unsigned(0)))
         }
         kind if CONTROLLER_KINDS.contains(&kind) && object.group != job::VOLCANO => false,
-        kind => (kind.ends_with("Job") || kind == "JobSet") && object.key().is_ok_and(|key| owned.contains(&key)),
+        kind => (kind.ends_with("Job") || kind == "JobSet") && object.key().is_ok_and(|key| owner_keys.contains(&key)),
     }
 }
 
-/// What made a pod that is owned by something that is not in the file. A pod that a node runs by itself is called after the
-/// node.
+/// Returns the key of the controller of a pod whose `owner` is not in the file. A static pod's name ends with its node's name, which is removed.
 fn controller_of(pod: &Object, owner: &Key, node: Option<&str>) -> Result<Key, ReadError> {
     let name = match owner.kind.as_str() {
         "Node" => {
@@ -177,36 +178,35 @@ fn controller_of(pod: &Object, owner: &Key, node: Option<&str>) -> Result<Key, R
     Ok(Key { name, ..owner.clone() })
 }
 
-/// Puts the containers of a service where its pods are.
+/// Binds the containers of a service to the nodes of its existing `pods`.
 pub fn place_existing_pods(
-    made: &mut ConvertedService,
+    converted: &mut ConvertedService,
     object: &Object,
     pods: &[Pod],
     cx: &mut Context,
 ) -> Result<(), ReadError> {
     let status = field(object.node, "status");
-    let done =
-        status.map(|status| read(status, "succeeded", |it| whole_number(it, u16::MAX.into()))).transpose()?.flatten();
-    let service = &mut made.service;
+    let succeeded =
+        status.map(|status| read(status, "succeeded", |node| whole_number(node, u16::MAX.into()))).transpose()?.flatten();
+    let service = &mut converted.service;
     match object.kind.as_str() {
-        "Job" => service.replicas = service.replicas.saturating_sub(done.unwrap_or(0) as u16),
-        // Between two of its runs it has no pods.
+        "Job" => service.replicas = service.replicas.saturating_sub(succeeded.unwrap_or(0) as u16),
+        // A CronJob has no pods between its runs.
         "CronJob" if !pods.is_empty() || !cx.nodes.is_empty() => service.replicas = pods.len() as u16,
         _ => {}
     }
     if !pods.is_empty() {
-        observe(made, pods, cx)?;
-        assign_nodes(made, pods, cx);
+        observe(converted, pods, cx)?;
+        assign_nodes(converted, pods, cx);
     }
     Ok(())
 }
 
-/// Takes requests and priorities from existing pods, which have what admission added to their template. Replicas are alike
-/// but for their revision, so one with a node stands for all with one, and one without for the others.
-fn observe(made: &mut ConvertedService, pods: &[Pod], cx: &mut Context) -> Result<(), ReadError> {
+/// Takes requests and priorities from existing pods, which include the changes made by admission. Replicas differ only by revision, so one bound pod represents all bound pods, and one pending pod all pending ones.
+/*>>adopt_pod_demands*/ fn observe(converted: &mut ConvertedService, pods: &[Pod], cx: &mut Context) -> Result<(), ReadError> {
     let (bound, pending): (Vec<_>, Vec<_>) = pods.iter().partition(|pod| pod.node.is_some());
-    made.existing_pods.clear();
-    made.is_held = pending.first().is_some_and(|pod| is_held(pod.object.node));
+    converted.existing_pods.clear();
+    converted.is_held = pending.first().is_some_and(|pod| is_held(pod.object.node));
     for group in [&bound, &pending].into_iter().filter(|group| !group.is_empty()) {
         let spec = group[0].spec(cx).or_else(|_| pods[0].spec(cx))?;
         let pod = cx.admission.admit(&spec, PodStage::Existing);
@@ -214,23 +214,23 @@ fn observe(made: &mut ConvertedService, pods: &[Pod], cx: &mut Context) -> Resul
         if let Some(other) = other.and_then(|other| other.spec(cx).ok())
             && cx.admission.admit(&other, PodStage::Existing).charge.requests().ne(pod.charge.requests())
         {
-            let name = &made.service.name;
-            let model = group[0].object.name().unwrap_or_default();
-            cx.ignored.add(format!("the pods of {name} ask for different amounts: those of {model} are used"));
+            let name = &converted.service.name;
+            let sample_pod = group[0].object.name().unwrap_or_default();
+            cx.ignored.add(format!("the pods of {name} ask for different amounts: those of {sample_pod} are used"));
         }
-        if spec.covers(&made.spec) {
+        if spec.covers(&converted.spec) {
             let admitted = cx.admission.admit(&spec, PodStage::New);
             // The node affinity of a daemon's pod names only its own node.
-            made.next_pod = AdmittedPod { template: std::mem::take(&mut made.next_pod.template), ..admitted };
+            converted.next_pod = AdmittedPod { template: std::mem::take(&mut converted.next_pod.template), ..admitted };
         }
-        made.existing_pods.push((pod, group.len()));
+        converted.existing_pods.push((pod, group.len()));
     }
-    set_demand(&mut made.service, &made.existing_pods[0].0);
+    set_demand(&mut converted.service, &converted.existing_pods[0].0);
     Ok(())
 }
 
-fn assign_nodes(made: &mut ConvertedService, pods: &[Pod], cx: &mut Context) {
-    let service = &mut made.service;
+fn assign_nodes(converted: &mut ConvertedService, pods: &[Pod], cx: &mut Context) {
+    let service = &mut converted.service;
     let mut placed: Vec<String> = pods.iter().filter_map(|pod| pod.node.clone()).collect();
     if !cx.nodes.is_empty() {
         let before = placed.len();
@@ -241,8 +241,8 @@ fn assign_nodes(made: &mut ConvertedService, pods: &[Pod], cx: &mut Context) {
         }
     }
     if service.kind == ServiceKind::Daemon {
-        let mut known = BTreeSet::new();
-        placed.retain(|name| known.insert(name.clone()));
+        let mut seen = BTreeSet::new();
+        placed.retain(|name| seen.insert(name.clone()));
     } else if pods.len() > service.replicas.into() {
         cx.ignored.add(format!(
             "{} has {} pods, but replicas is {}: the others are left out",
@@ -255,69 +255,69 @@ fn assign_nodes(made: &mut ConvertedService, pods: &[Pod], cx: &mut Context) {
     service.placed_on = placed;
 }
 
-/// The services of pods whose maker is not in the file: one for all that are alike.
-pub fn orphan_services(maker: &Key, pods: Vec<Pod>, cx: &mut Context) -> Result<Vec<ConvertedService>, ReadError> {
+/// Converts pods whose `owner` is not in the file to services, one per group of similar pods.
+pub fn orphan_services(owner: &Key, pods: Vec<Pod>, cx: &mut Context) -> Result<Vec<ConvertedService>, ReadError> {
     let mut groups: Vec<(ConvertedService, Vec<Pod>)> = Vec::new();
-    let is_known = CONTROLLER_KINDS.contains(&maker.kind.as_str()) || maker.kind == "Node";
+    let is_known_kind = CONTROLLER_KINDS.contains(&owner.kind.as_str()) || owner.kind == "Node";
     let mut has_pending = false;
-    for one in pods {
-        if is_known && let Some((made, pods)) = groups.first_mut() {
-            // The constraints of a pod that waits for a node are those that a run tests.
-            if one.node.is_none()
+    for pod in pods {
+        if is_known_kind && let Some((converted, pods)) = groups.first_mut() {
+            // Prefer a pending pod as the template, because its constraints are the ones that the simulation exercises.
+            if pod.node.is_none()
                 && !has_pending
-                && let Ok(pending) = one.service(&maker.name, cx)
+                && let Ok(pending) = pod.service(&owner.name, cx)
             {
-                *made = pending;
+                *converted = pending;
             }
-            has_pending |= one.node.is_none();
-            pods.push(one);
+            has_pending |= pod.node.is_none();
+            pods.push(pod);
             continue;
         }
-        has_pending = one.node.is_none();
-        let made = one.service(&maker.name, cx)?;
-        match groups.iter_mut().find(|(known, _)| known.service.requests == made.service.requests) {
-            Some((_, pods)) => pods.push(one),
-            None => groups.push((made, vec![one])),
+        has_pending = pod.node.is_none();
+        let converted = pod.service(&owner.name, cx)?;
+        match groups.iter_mut().find(|(existing, _)| existing.service.requests == converted.service.requests) {
+            Some((_, pods)) => pods.push(pod),
+            None => groups.push((converted, vec![pod])),
         }
     }
-    let mut all = Vec::new();
-    for (mut made, pods) in groups {
-        let service = &mut made.service;
+    let mut services = Vec::new();
+    for (mut converted, pods) in groups {
+        let service = &mut converted.service;
         service.replicas = pods.len().min(u16::MAX.into()) as u16;
-        // Each pod has these of its own.
-        for own in &PER_POD_LABELS[..2] {
-            service.labels.remove(*own);
+        // The name and ordinal labels differ for each pod.
+        for label in &PER_POD_LABELS[..2] {
+            service.labels.remove(*label);
         }
-        match maker.kind.as_str() {
+        match owner.kind.as_str() {
             "StatefulSet" => {
                 service.update = UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Count(1) };
                 service.eviction_delay = EvictionDelay::Never;
-                workload::spread_by_default(&mut made);
+                workload::spread_by_default(&mut converted);
             }
             "DaemonSet" | "Node" => {
                 service.kind = ServiceKind::Daemon;
                 service.replicas = 1;
                 service.update = UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Count(1) };
                 service.eviction_delay = EvictionDelay::Never;
-                // Without its template, no node is known to lack a pod.
-                made.next_pod.template.node_affinity.required = Some(Vec::new());
+                // The DaemonSet's template is unknown, so assume that no node needs another pod.
+                converted.next_pod.template.node_affinity.required = Some(Vec::new());
                 drop_node_names(&mut service.affinity.node.required);
                 let hosts: BTreeSet<_> = pods.iter().filter_map(|pod| Some(cx.hostname(pod.node.as_ref()?))).collect();
-                if maker.kind == "Node" && hosts.len() <= ENTRIES_MAX {
+                if owner.kind == "Node" && hosts.len() <= ENTRIES_MAX {
                     service.affinity.node.required = vec![vec![one_of(HOSTNAME, hosts.into_iter().collect())]];
                 }
             }
-            "Job" | "CronJob" => job::make_job(&mut made, pods.len().min(u16::MAX.into()) as u16),
-            _ => workload::spread_by_default(&mut made),
+            "Job" | "CronJob" => job::make_job(&mut converted, pods.len().min(u16::MAX.into()) as u16),
+            _ => workload::spread_by_default(&mut converted),
         }
-        observe(&mut made, &pods, cx)?;
-        assign_nodes(&mut made, &pods, cx);
-        all.push(made);
+        observe(&mut converted, &pods, cx)?;
+        assign_nodes(&mut converted, &pods, cx);
+        services.push(converted);
     }
-    Ok(all)
+    Ok(services)
 }
 
-/// Takes away the names of nodes: each pod of a DaemonSet is given that of its own.
+/// Removes the hostname requirements, which pin each pod of a DaemonSet to its own node.
 fn drop_node_names(required: &mut Vec<Match>) {
     required.iter_mut().for_each(|term| term.retain(|expression| expression.key != HOSTNAME));
     if required.iter().any(Vec::is_empty) {

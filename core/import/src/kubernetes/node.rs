@@ -13,10 +13,10 @@ use switchyard_algorithms::kube::{Effect, HOSTNAME, Node, Taint};
 use switchyard_base::yaml::ReadError;
 use switchyard_scenario::NodeSpec;
 
-/// The taint of a node that takes no pods.
+/// The taint of a cordoned node, which accepts no new pods.
 pub const UNSCHEDULABLE: &str = "node.kubernetes.io/unschedulable";
 
-/// A node without its images.
+/// Parses a Node object into the scheduler's type, omitting its images.
 pub fn read_node(object: &Object) -> Result<Node, ReadError> {
     let mut node = Node { name: object.name()?, labels: own_labels(object.node)?, ..Node::default() };
     node.labels.entry(HOSTNAME.to_owned()).or_insert_with(|| node.name.clone());
@@ -31,7 +31,7 @@ pub fn read_node(object: &Object) -> Result<Node, ReadError> {
         node.taints = read_list(spec, "taints", taint)?;
         read(spec, "unschedulable", flag).map(|flag| node.unschedulable = flag == Some(true))
     })?;
-    // The taints follow a cordon and a condition within seconds.
+    // Kubernetes adds these taints within seconds of a cordon or a changed condition, so add them if they are missing.
     let is_down = !condition(object.node, "Ready").is_none_or(is_condition_true);
     for (keys, applies) in [(&[UNSCHEDULABLE][..], node.unschedulable), (&[NOT_READY, UNREACHABLE], is_down)] {
         if applies && !node.taints.iter().any(|taint| keys.contains(&taint.key.as_str())) {
@@ -41,16 +41,16 @@ pub fn read_node(object: &Object) -> Result<Node, ReadError> {
     Ok(node)
 }
 
-/// The same for a scenario. The context keeps the node, since pods refer to its name and its taints.
+/// Converts a Node object to a scenario's `NodeSpec`. Also stores the node in `cx`, since pods refer to its name and taints.
 pub(super) fn node(object: &Object, cx: &mut Context) -> Result<NodeSpec, ReadError> {
     let mut node = read_node(object)?;
     assumed::label_as_kubelet(&mut node.labels);
     let amounts = scenario_amounts(&mut node.allocatable.iter().map(|(name, amount)| (name.as_str(), *amount)));
-    let images = read(object.node, "status", |status| read_list(status, "images", |it| read_list(it, "names", text)))?;
+    let images = read(object.node, "status", |status| read_list(status, "images", |image| read_list(image, "names", text)))?;
     let name = node.name.clone();
     let mut labels = node.labels.clone();
     if at(object.node, &["metadata", "labels", HOSTNAME]).is_none() {
-        // A run gives each node this label by itself.
+        // The simulator adds this label to every node automatically.
         labels.remove(HOSTNAME);
     }
     if ["allocatable", "capacity"].iter().all(|key| at(object.node, &["status", key]).is_none()) {
@@ -59,9 +59,9 @@ pub(super) fn node(object: &Object, cx: &mut Context) -> Result<NodeSpec, ReadEr
     let spec = NodeSpec {
         name: Some(name.clone()),
         labels,
-        cpu: amounts.cpu.unwrap_or(assumed::HOST_CAPACITY[0]),
-        memory: amounts.memory.unwrap_or(assumed::HOST_CAPACITY[1]),
-        disk: amounts.disk.unwrap_or(assumed::HOST_CAPACITY[2]),
+        cpu: amounts.cpu.unwrap_or(assumed::HOST_CAPACITY.cpu),
+        memory: amounts.memory.unwrap_or(assumed::HOST_CAPACITY.memory),
+        disk: amounts.disk.unwrap_or(assumed::HOST_CAPACITY.disk),
         extended: amounts.extended,
         containers: node.pods_max,
         taints: node.taints.iter().map(scenario_taint).collect(),

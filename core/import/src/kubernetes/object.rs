@@ -1,12 +1,11 @@
-//! The objects of a file, in whatever way it holds them: in documents, in lists and templates of other objects, and in
-//! the maps and arrays of them that programs print.
+//! Finds the Kubernetes objects in a file: as documents, inside Lists and Templates, or in the maps and arrays that generators print.
 
 use super::source;
 use super::value::at;
 use crate::tree::{entries, field, items, read, required, text, unexpected};
 use switchyard_base::yaml::{Node, ReadError, Value};
 
-/// The label that tells the ReplicaSets of a Deployment apart.
+/// The label that distinguishes the ReplicaSets of a Deployment.
 pub const REVISION_LABEL: &str = "pod-template-hash";
 /// The labels in which the pods of a StatefulSet differ: name, ordinal and revision.
 pub const PER_POD_LABELS: [&str; 3] =
@@ -14,17 +13,17 @@ pub const PER_POD_LABELS: [&str; 3] =
 /// The deepest nesting of lists that is read.
 const DEPTH_MAX: usize = 4;
 
-/// One object, and where it stands.
+/// A Kubernetes object and its location in the file.
 pub struct Object<'n, 'a> {
     pub node: &'n Node<'a>,
     pub kind: String,
-    /// What defines the kind: `apps` of `apps/v1`; empty for Kubernetes' core.
+    /// The API group, such as `apps` for `apps/v1`. It is empty for the core group.
     pub group: String,
-    /// The keys and places that lead to it.
+    /// The map keys and list indices that lead to the object.
     path: Vec<String>,
 }
 
-/// What names an object in a file.
+/// The identity of an object: namespace, kind and name.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Key {
     pub namespace: String,
@@ -33,12 +32,12 @@ pub struct Key {
 }
 
 impl Object<'_, '_> {
-    /// An error in this object, seen from the file.
+    /// Prefixes the path of `error` with this object's path in the file.
     pub fn locate(&self, error: ReadError) -> ReadError {
         locate(&self.path, error)
     }
 
-    /// Its name, which has to be there, or the beginning of it that its cluster would complete.
+    /// Returns the object's name, or else its `generateName` prefix. One of the two is required.
     pub fn name(&self) -> Result<String, ReadError> {
         let name = required(self.node, "metadata", |metadata| match read(metadata, "name", text)? {
             Some(name) => Ok(Some(name)),
@@ -49,22 +48,22 @@ impl Object<'_, '_> {
     }
 
     pub fn namespace(&self) -> Result<String, ReadError> {
-        let said = read(self.node, "metadata", |metadata| read(metadata, "namespace", text))?;
-        Ok(said.flatten().filter(|name| !name.is_empty()).unwrap_or_else(|| "default".to_owned()))
+        let declared = read(self.node, "metadata", |metadata| read(metadata, "namespace", text))?;
+        Ok(declared.flatten().filter(|name| !name.is_empty()).unwrap_or_else(|| "default".to_owned()))
     }
 
     pub fn key(&self) -> Result<Key, ReadError> {
         Ok(Key { namespace: self.namespace()?, kind: self.kind.clone(), name: self.name()? })
     }
 
-    /// What made it and looks after it.
+    /// Returns the key of the object's controller, from `ownerReferences`.
     pub fn owner(&self) -> Result<Option<Key>, ReadError> {
         let Some(owners) = field(self.node, "metadata").and_then(|metadata| field(metadata, "ownerReferences")) else {
             return Ok(None);
         };
-        let controls =
-            |owner: &&Node| field(owner, "controller").is_some_and(|it| matches!(it.value, Value::Bool(true)));
-        let Some(owner) = items(owners)?.iter().find(controls) else { return Ok(None) };
+        let is_controller =
+            |owner: &&Node| field(owner, "controller").is_some_and(|flag| matches!(flag.value, Value::Bool(true)));
+        let Some(owner) = items(owners)?.iter().find(is_controller) else { return Ok(None) };
         let key = |owner| {
             Ok(Key {
                 namespace: self.namespace()?,
@@ -75,7 +74,7 @@ impl Object<'_, '_> {
         key(owner).map(Some).map_err(|error: ReadError| error.within("ownerReferences").within("metadata"))
     }
 
-    /// The Deployment of a pod whose `owner` is a ReplicaSet, which is named after it and the hash of its template.
+    /// Returns the Deployment of a pod whose `owner` is a ReplicaSet. A ReplicaSet's name is its Deployment's name plus the template hash.
     pub fn deployment(&self, owner: &Key) -> Option<Key> {
         let hash = text(at(self.node, &["metadata", "labels", REVISION_LABEL])?).ok()?;
         let name = owner.name.strip_suffix(&hash)?.strip_suffix('-')?;
@@ -87,12 +86,12 @@ impl Object<'_, '_> {
     }
 }
 
-/// Every object of these documents.
+/// Returns all objects in `documents`.
 pub fn objects<'n, 'a>(documents: &'n [Node<'a>]) -> Result<Vec<Object<'n, 'a>>, ReadError> {
     let mut found = Vec::new();
-    for (place, document) in documents.iter().enumerate() {
-        let mut path = if documents.len() > 1 { vec![format!("document {}", place + 1)] } else { Vec::new() };
-        // Where something is wrong, the path still leads there.
+    for (index, document) in documents.iter().enumerate() {
+        let mut path = if documents.len() > 1 { vec![format!("document {}", index + 1)] } else { Vec::new() };
+        // After an error, `path` still points to the failing value.
         add(document, None, &mut path, 0, &mut found).map_err(|error| locate(&path, error))?;
     }
     Ok(found)
@@ -102,7 +101,7 @@ fn locate(path: &[String], error: ReadError) -> ReadError {
     path.iter().rev().fold(error, |error, step| error.within(step))
 }
 
-/// Adds an object, or all that it holds. `kind` is what those in a list are that do not say it.
+/// Adds the object `node`, or all objects that it contains, to `found`. `kind` is the default for list items without a kind.
 fn add<'n, 'a>(
     node: &'n Node<'a>,
     kind: Option<&str>,
@@ -113,21 +112,21 @@ fn add<'n, 'a>(
     if depth > DEPTH_MAX {
         return Err(ReadError::at(node.mark, "Lists are nested too deeply"));
     }
-    let mut inner = |list: &'n Node<'a>, kind: Option<&str>, path: &mut Vec<String>| {
-        for (place, item) in items(list)?.iter().enumerate().filter(|(_, item)| !matches!(item.value, Value::Null)) {
-            path.push(place.to_string());
+    let mut add_items = |list: &'n Node<'a>, kind: Option<&str>, path: &mut Vec<String>| {
+        for (index, item) in items(list)?.iter().enumerate().filter(|(_, item)| !matches!(item.value, Value::Null)) {
+            path.push(index.to_string());
             add(item, kind, path, depth + 1, found)?;
             path.pop();
         }
         Ok(())
     };
     match &node.value {
-        Value::List(_) => return inner(node, kind, path),
+        Value::List(_) => return add_items(node, kind, path),
         Value::Map(_) => {}
         _ => return Err(unexpected(node, "an object with its kind")),
     }
-    let said = read(node, "kind", text)?;
-    let Some(kind) = said.or_else(|| kind.map(str::to_owned)) else {
+    let declared = read(node, "kind", text)?;
+    let Some(kind) = declared.or_else(|| kind.map(str::to_owned)) else {
         return add_named(node, path, depth, found);
     };
     let list = match kind.as_str() {
@@ -137,8 +136,8 @@ fn add<'n, 'a>(
     };
     if let Some((key, list)) = list.and_then(|key| Some((key, node.get(key)?))) {
         path.push(key.to_owned());
-        let one = kind.strip_suffix("List").filter(|one| !one.is_empty());
-        inner(list, one, path)?;
+        let item_kind = kind.strip_suffix("List").filter(|item_kind| !item_kind.is_empty());
+        add_items(list, item_kind, path)?;
         path.pop();
         return Ok(());
     }
@@ -148,7 +147,7 @@ fn add<'n, 'a>(
     Ok(())
 }
 
-/// Adds the objects of a map that has them by names of its own, as programs print them that were written in Jsonnet.
+/// Adds the objects of a map with arbitrary keys, as Jsonnet programs print them.
 fn add_named<'n, 'a>(
     node: &'n Node<'a>,
     path: &mut Vec<String>,
@@ -156,12 +155,12 @@ fn add_named<'n, 'a>(
     found: &mut Vec<Object<'n, 'a>>,
 ) -> Result<(), ReadError> {
     let pairs = entries(node)?;
-    let holds = |node: &Node| match &node.value {
+    let has_objects = |node: &Node| match &node.value {
         Value::Map(_) => node.get("kind").is_some(),
         Value::List(items) => !items.is_empty() && items.iter().all(|item| item.get("kind").is_some()),
         _ => false,
     };
-    if pairs.is_empty() || !pairs.iter().all(|pair| holds(&pair.node)) {
+    if pairs.is_empty() || !pairs.iter().all(|pair| has_objects(&pair.node)) {
         let missing = || ReadError::at(node.mark, "\"kind\" is missing");
         return Err(source::explain_map(node).unwrap_or_else(missing));
     }

@@ -1,18 +1,18 @@
-//! Templates of OpenShift: their parameters are filled in with the values that they have by default.
+//! Substitutes the default values of parameters in OpenShift templates.
 
 use crate::tree::{field, read, read_each, required, text};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use switchyard_base::yaml::{Node, ReadError, Value};
 
-/// Fills in what objects of the kind Template name as `${NAME}` or `${{NAME}}`.
+/// Replaces `${NAME}` and `${{NAME}}` in `document`, if it is a Template.
 pub fn fill(document: &mut Node) -> Result<(), ReadError> {
     let is_template =
         matches!(document.get("kind").map(|kind| &kind.value), Some(Value::Text(kind)) if kind == "Template");
     let Some(parameters) = field(document, "parameters").filter(|_| is_template) else { return Ok(()) };
     let parameter = |node: &Node| {
         let value = read(node, "value", text)?;
-        // What would be drawn at random is as good by its name.
+        // A parameter that would be generated at random uses its name as a placeholder.
         let name = required(node, "name", text)?;
         Ok((name.clone(), value.unwrap_or_else(|| name.to_lowercase())))
     };

@@ -12,7 +12,7 @@ use switchyard_base::yaml::{Node, ReadError};
 pub const REQUIRED_AFFINITY: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 pub const PREFERRED_AFFINITY: &str = "preferredDuringSchedulingIgnoredDuringExecution";
 
-/// A template with the constraints of a pod's `spec`.
+/// Returns a pod template that holds only the scheduling constraints of `spec`.
 pub(super) fn constraints(spec: &Node) -> Result<PodTemplate, ReadError> {
     let mut pod = PodTemplate {
         node_selector: read(spec, "nodeSelector", labels)?.unwrap_or_default(),
@@ -22,7 +22,7 @@ pub(super) fn constraints(spec: &Node) -> Result<PodTemplate, ReadError> {
     };
     read(spec, "affinity", |affinity| {
         let terms =
-            |it: &Node| Ok((read_list(it, REQUIRED_AFFINITY, pod_term)?, preferred(it, "podAffinityTerm", pod_term)?));
+            |rules: &Node| Ok((read_list(rules, REQUIRED_AFFINITY, pod_term)?, preferred(rules, "podAffinityTerm", pod_term)?));
         (pod.affinity, pod.preferred_affinity) = read(affinity, "podAffinity", terms)?.unwrap_or_default();
         (pod.anti_affinity, pod.preferred_anti_affinity) =
             read(affinity, "podAntiAffinity", terms)?.unwrap_or_default();
@@ -39,33 +39,32 @@ pub fn selector(node: &Node) -> Result<Selector, ReadError> {
     selector_without(node, &|_| false)
 }
 
-/// The API server merges a pod's own values of `matchLabelKeys` into its selectors. They are left out here, as the keys say the
-/// same, and say it of the next revision too.
+/// Parses the `labelSelector` of `term`, without the expressions that the API server merged in from `matchLabelKeys`. The keys express the same condition, and also apply to the next revision.
 fn pod_selector(term: &Node) -> Result<Option<Selector>, ReadError> {
     let is_merged =
-        |it: &Node| list_at(term, &["matchLabelKeys"]).iter().any(|key| text_at(key, &[]) == text_at(it, &["key"]));
+        |expression: &Node| list_at(term, &["matchLabelKeys"]).iter().any(|key| text_at(key, &[]) == text_at(expression, &["key"]));
     read(term, "labelSelector", |node| selector_without(node, &is_merged))
 }
 
 fn selector_without(node: &Node, is_dropped: &dyn Fn(&Node) -> bool) -> Result<Selector, ReadError> {
     let exact = read(node, "matchLabels", labels)?.unwrap_or_default();
     let exact = exact.into_iter().map(|(key, value)| Requirement::equals(key, value));
-    let others = read_list(node, "matchExpressions", |it| Ok(Some(requirement(it)?).filter(|_| !is_dropped(it))))?;
+    let others = read_list(node, "matchExpressions", |expression| Ok(Some(requirement(expression)?).filter(|_| !is_dropped(expression))))?;
     Ok(exact.chain(others.into_iter().flatten()).collect())
 }
 
 fn requirement(node: &Node) -> Result<Requirement, ReadError> {
-    let operator = required(node, "operator", |it| one_of(it, &Operator::ALL))?;
+    let operator = required(node, "operator", |value| one_of(value, &Operator::ALL))?;
     let values = read_list(node, "values", text)?;
-    let fault = |message: &str| Err(ReadError::at(node.mark, message).within("values"));
+    let invalid = |message: &str| Err(ReadError::at(node.mark, message).within("values"));
     match operator {
-        Operator::In | Operator::NotIn if values.is_empty() => fault("expected at least one value"),
-        Operator::Exists | Operator::DoesNotExist if !values.is_empty() => fault("expected no values"),
+        Operator::In | Operator::NotIn if values.is_empty() => invalid("expected at least one value"),
+        Operator::Exists | Operator::DoesNotExist if !values.is_empty() => invalid("expected no values"),
         Operator::Gt | Operator::Lt if values.len() != 1 || values[0].parse::<i64>().is_err() => {
-            fault("expected one whole number, in quotes")
+            invalid("expected one whole number, in quotes")
         }
         _ => Requirement::new(required(node, "key", text)?, operator, values)
-            .map_err(|it| to_read_error(it).or_at(node.mark)),
+            .map_err(|error| to_read_error(error).or_at(node.mark)),
     }
 }
 
@@ -93,25 +92,25 @@ fn preferred<T>(
     key: &str,
     term: fn(&Node) -> Result<T, ReadError>,
 ) -> Result<Vec<Weighted<T>>, ReadError> {
-    read_list(node, PREFERRED_AFFINITY, |it| {
+    read_list(node, PREFERRED_AFFINITY, |entry| {
         Ok(Weighted {
-            weight: required(it, "weight", |it| whole_number(it, 100))? as i32,
-            term: required(it, key, term)?,
+            weight: required(entry, "weight", |value| whole_number(value, 100))? as i32,
+            term: required(entry, key, term)?,
         })
     })
 }
 
 fn spread(node: &Node) -> Result<SpreadConstraint, ReadError> {
-    let whens =
+    let actions =
         [("DoNotSchedule", WhenUnsatisfiable::DoNotSchedule), ("ScheduleAnyway", WhenUnsatisfiable::ScheduleAnyway)];
     let policy =
-        |key| read(node, key, |it| one_of(it, &[("Honor", NodePolicy::Honor), ("Ignore", NodePolicy::Ignore)]));
+        |key| read(node, key, |value| one_of(value, &[("Honor", NodePolicy::Honor), ("Ignore", NodePolicy::Ignore)]));
     Ok(SpreadConstraint {
-        max_skew: required(node, "maxSkew", |it| whole_number(it, u32::MAX))?,
+        max_skew: required(node, "maxSkew", |value| whole_number(value, u32::MAX))?,
         topology_key: required(node, "topologyKey", text)?,
-        when_unsatisfiable: read(node, "whenUnsatisfiable", |it| one_of(it, &whens))?.unwrap_or_default(),
+        when_unsatisfiable: read(node, "whenUnsatisfiable", |value| one_of(value, &actions))?.unwrap_or_default(),
         selector: pod_selector(node)?,
-        min_domains: read(node, "minDomains", |it| whole_number(it, u32::MAX))?,
+        min_domains: read(node, "minDomains", |value| whole_number(value, u32::MAX))?,
         node_affinity_policy: policy("nodeAffinityPolicy")?.unwrap_or(NodePolicy::Honor),
         node_taints_policy: policy("nodeTaintsPolicy")?.unwrap_or(NodePolicy::Ignore),
         match_label_keys: read_list(node, "matchLabelKeys", text)?,
@@ -126,10 +125,10 @@ pub(super) fn tolerations(node: &Node) -> Result<Vec<Toleration>, ReadError> {
 fn toleration(node: &Node) -> Result<Toleration, ReadError> {
     use TolerationOperator::{Equal, Exists, Gt, Lt};
     let operators = [("Equal", Equal), ("Exists", Exists), ("Lt", Lt), ("Gt", Gt), ("", Equal)];
-    let effect = |it: &Node| one_of(it, &Effect::ALL);
+    let effect = |value: &Node| one_of(value, &Effect::ALL);
     Ok(Toleration {
         key: read(node, "key", text)?.unwrap_or_default(),
-        operator: read(node, "operator", |it| one_of(it, &operators))?.unwrap_or_default(),
+        operator: read(node, "operator", |value| one_of(value, &operators))?.unwrap_or_default(),
         value: read(node, "value", text)?.unwrap_or_default(),
         effect: if text_at(node, &["effect"]) == Some("") { None } else { read(node, "effect", effect)? },
     })
@@ -139,6 +138,6 @@ pub(super) fn taint(node: &Node) -> Result<Taint, ReadError> {
     Ok(Taint {
         key: required(node, "key", text)?,
         value: read(node, "value", text)?.unwrap_or_default(),
-        effect: required(node, "effect", |it| one_of(it, &Effect::ALL))?,
+        effect: required(node, "effect", |value| one_of(value, &Effect::ALL))?,
     })
 }

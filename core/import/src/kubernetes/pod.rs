@@ -1,4 +1,4 @@
-//! The service of an admitted pod, and notes on what a service cannot express.
+//! Converts an admitted pod to a service, with notes on the settings that a service cannot express.
 
 use super::admission::{AdmittedPod, PodStage};
 use super::placement::{PREFERRED_AFFINITY, REQUIRED_AFFINITY};
@@ -14,19 +14,19 @@ use switchyard_base::clock::Duration;
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_scenario::{Amounts, EvictionDelay, Image, Restart, RestartPolicy, ServiceSpec};
 
-/// A service, and what decides which of its pods are created.
+/// A service converted from a workload, with the admission results that decide which of its pods are created.
 pub struct ConvertedService {
     pub service: ServiceSpec,
     pub spec: PodSpec,
-    /// The pod that is created next.
+    /// The admission result for the next pod that the workload would create.
     pub next_pod: AdmittedPod,
-    /// The pods that a cluster has already: one like them, and their number.
+    /// The pods that already exist, as pairs of a representative pod and a count.
     pub existing_pods: Vec<(AdmittedPod, usize)>,
-    /// True when a gate or a volume keeps its pods from getting a node.
+    /// Whether a scheduling gate or a volume prevents the pods from being scheduled.
     pub is_held: bool,
 }
 
-/// What is read of a pod, or has no meaning for where and when it runs.
+/// Pod keys that are not reported as unused, because they are read or do not affect scheduling.
 const KEYS: &[&str] = &[
     "affinity",
     "automountServiceAccountToken",
@@ -66,7 +66,7 @@ const KEYS: &[&str] = &[
     "volumes",
 ];
 
-/// What is read of a container, or has no meaning for where and when it runs.
+/// Container keys that are not reported as unused, because they are read or do not affect scheduling.
 const CONTAINER_KEYS: &[&str] = &[
     "args",
     "command",
@@ -93,7 +93,7 @@ const CONTAINER_KEYS: &[&str] = &[
     "workingDir",
 ];
 
-/// Lists of a pod, what their items are, and which of their keys are read.
+/// The lists in a pod spec that are checked for unused keys, as (list key, item description, accepted item keys).
 const LIST_KEYS: [(&str, &str, &[&str]); 4] = [
     ("containers", "a container", CONTAINER_KEYS),
     ("initContainers", "a container", CONTAINER_KEYS),
@@ -114,7 +114,7 @@ const LIST_KEYS: [(&str, &str, &[&str]); 4] = [
     ),
 ];
 
-/// A pod, or the template of one: the object with `spec`.
+/// Converts a Pod or pod template to a service. `node` is the map that contains `spec`.
 pub fn pod(name: String, node: &Node, cx: &mut Context) -> Result<ConvertedService, ReadError> {
     from_spec(name, node, read_spec(node, cx)?, cx)
 }
@@ -130,7 +130,7 @@ pub fn read_spec(node: &Node, cx: &mut Context) -> Result<PodSpec, ReadError> {
     Ok(spec)
 }
 
-/// The service of `spec`, which was read from `node`.
+/// Converts `spec`, which was parsed from `node`, to a service.
 pub fn from_spec(name: String, node: &Node, spec: PodSpec, cx: &mut Context) -> Result<ConvertedService, ReadError> {
     let mut next_pod = cx.admission.admit(&spec, if spec.was_admitted { PodStage::Existing } else { PodStage::New });
     if let Some(node) = spec.node_name.as_ref().filter(|_| spec.was_admitted) {
@@ -142,22 +142,22 @@ pub fn from_spec(name: String, node: &Node, spec: PodSpec, cx: &mut Context) -> 
     Ok(ConvertedService { service, spec, next_pod, existing_pods: Vec::new(), is_held: false })
 }
 
-/// Whether a Pod without a node waits for what a run does not simulate: a gate, or a volume that its scheduler names.
+/// Returns whether a pending Pod waits for something that is not simulated: a scheduling gate, or a volume mentioned in the scheduler's message.
 pub fn is_held(pod: &Node) -> bool {
     let message =
-        condition(pod, "PodScheduled").filter(|it| !is_condition_true(it)).and_then(|it| text_at(it, &["message"]));
+        condition(pod, "PodScheduled").filter(|scheduled| !is_condition_true(scheduled)).and_then(|scheduled| text_at(scheduled, &["message"]));
     !list_at(pod, &["spec", "schedulingGates"]).is_empty()
         || message.is_some_and(|message| message.contains("volume") || message.contains("Volume"))
 }
 
-/// Gives a service the requests and the priority of a pod.
+/// Copies the requests, priority and preemption policy of `pod` to `service`.
 pub fn set_demand(service: &mut ServiceSpec, pod: &AdmittedPod) {
     service.requests = scenario_amounts(&mut pod.charge.requests());
     service.priority = pod.template.priority;
     service.preempts = !pod.template.never_preempts;
 }
 
-/// From millicores and bytes to processors and mebibytes. Other resources are counted: GPUs, bytes of huge pages.
+/// Converts millicores to CPUs and bytes to mebibytes. Other resources, such as GPUs or bytes of huge pages, keep their counts.
 pub fn scenario_amounts(quantities: &mut dyn Iterator<Item = (&str, i64)>) -> Amounts {
     let mut amounts = Amounts::default();
     for (name, amount) in quantities {
@@ -171,7 +171,7 @@ pub fn scenario_amounts(quantities: &mut dyn Iterator<Item = (&str, i64)>) -> Am
     amounts
 }
 
-/// What only a run needs of a pod: its image, probes and restarts.
+/// Builds a service from the pod settings that only a simulation needs: image, probes and restart policy.
 fn service(name: String, node: &Node, spec: &PodSpec, cx: &mut Context) -> Result<ServiceSpec, ReadError> {
     let containers = list_at(node, &["containers"]).len();
     if containers == 0 {
@@ -181,7 +181,7 @@ fn service(name: String, node: &Node, spec: &PodSpec, cx: &mut Context) -> Resul
     note_ignored(&name, node, spec, cx)?;
     let policies =
         [("Always", RestartPolicy::Always), ("OnFailure", RestartPolicy::OnFailure), ("Never", RestartPolicy::Never)];
-    let policy = read(node, "restartPolicy", |it| one_of(it, &policies))?.unwrap_or(RestartPolicy::Always);
+    let policy = read(node, "restartPolicy", |value| one_of(value, &policies))?.unwrap_or(RestartPolicy::Always);
     let after = |seconds: u32| EvictionDelay::After(Duration::from_secs(seconds.into()));
     Ok(ServiceSpec {
         name,
@@ -194,22 +194,22 @@ fn service(name: String, node: &Node, spec: &PodSpec, cx: &mut Context) -> Resul
         startup: slowest(probes(node, "startupProbe")?),
         liveness: probes(node, "livenessProbe")?.into_iter().next(),
         readiness: slowest(probes(node, "readinessProbe")?),
-        // A kubelet starts a container again at once, and then after 10 s, 20 s, ... 300 s.
+        // A kubelet restarts a container immediately, and then after 10 s, 20 s, ... 300 s.
         restart: Restart { policy: Some(policy), first: Some(Duration::ZERO), ..Restart::default() },
         eviction_delay: spec.unreachable_seconds.map_or(EvictionDelay::Never, after),
         ..ServiceSpec::default()
     })
 }
 
-/// A stated request above a stated limit makes the manifest itself invalid.
+/// Rejects a manifest in which an explicit request exceeds an explicit limit.
 fn check_limits(node: &Node, spec: &PodSpec) -> Result<(), ReadError> {
     let numbered =
         |key| list_at(node, &[key]).iter().enumerate().map(move |(index, container)| (key, index, container));
-    for ((key, index, container), part) in
+    for ((key, index, container), parsed) in
         numbered("containers").chain(numbered("initContainers")).zip(&spec.amounts.containers)
     {
-        let requests = &part.amounts.requests;
-        if let Some((name, limit)) = part.amounts.limits.iter().find(|(name, limit)| requests.get(*name) > Some(limit))
+        let requests = &parsed.amounts.requests;
+        if let Some((name, limit)) = parsed.amounts.limits.iter().find(|(name, limit)| requests.get(*name) > Some(limit))
         {
             let request = amount(name, requests[name]);
             let limit = amount(name, *limit);
@@ -221,7 +221,7 @@ fn check_limits(node: &Node, spec: &PodSpec) -> Result<(), ReadError> {
     Ok(())
 }
 
-/// What of a pod is taken for something else, or not used.
+/// Adds notes about the pod settings that are approximated or unused.
 fn note_ignored(name: &str, node: &Node, spec: &PodSpec, cx: &mut Context) -> Result<(), ReadError> {
     let containers = list_at(node, &["containers"]).len();
     let ignored = &mut cx.ignored;
@@ -235,8 +235,8 @@ fn note_ignored(name: &str, node: &Node, spec: &PodSpec, cx: &mut Context) -> Re
         ignored.add("every pod is placed by the rules of the default scheduler");
     }
     note_unused_keys(node, KEYS, "a pod", ignored)?;
-    for (key, whose, used) in LIST_KEYS {
-        list_at(node, &[key]).iter().try_for_each(|item| note_unused_keys(item, used, whose, ignored))?;
+    for (key, description, used) in LIST_KEYS {
+        list_at(node, &[key]).iter().try_for_each(|item| note_unused_keys(item, used, description, ignored))?;
     }
     let Some(affinity) = field(node, "affinity") else { return Ok(()) };
     note_unused_keys(affinity, &["nodeAffinity", "podAffinity", "podAntiAffinity"], "affinity", ignored)?;
@@ -244,7 +244,7 @@ fn note_ignored(name: &str, node: &Node, spec: &PodSpec, cx: &mut Context) -> Re
         ["labelSelector", "matchLabelKeys", "mismatchLabelKeys", "namespaceSelector", "namespaces", "topologyKey"];
     for key in ["podAffinity", "podAntiAffinity"] {
         let preferred =
-            list_at(affinity, &[key, PREFERRED_AFFINITY]).iter().filter_map(|it| field(it, "podAffinityTerm"));
+            list_at(affinity, &[key, PREFERRED_AFFINITY]).iter().filter_map(|value| field(value, "podAffinityTerm"));
         for term in list_at(affinity, &[key, REQUIRED_AFFINITY]).iter().chain(preferred) {
             note_unused_keys(term, &used, "a pod affinity", ignored)?;
         }

@@ -6,22 +6,22 @@ use switchyard_base::clock::Duration;
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_scenario::Health;
 
-/// The probes under `key` in the containers of a pod's `spec`.
+/// Returns the probes under `key` in the containers of a pod's `spec`.
 pub fn probes(spec: &Node, key: &str) -> Result<Vec<Health>, ReadError> {
     Ok(read_list(spec, "containers", |container| read(container, key, probe))?.into_iter().flatten().collect())
 }
 
-/// The probe that passes last: a pod is ready when all its containers are.
+/// Returns the probe that passes last, since a pod is ready only when all its containers are.
 pub fn slowest(probes: Vec<Health>) -> Option<Health> {
     let time = |check: &Health| check.delay.unwrap_or_default().0 + check.interval.0 * u64::from(check.successes - 1);
     probes.into_iter().max_by_key(time)
 }
 
-/// The first check is made after the initial delay, or at once.
+/// Parses a probe. The first check runs after the initial delay, which defaults to 0.
 fn probe(probe: &Node) -> Result<Health, ReadError> {
     let number = |key: &str, default: u32| {
         Ok::<_, ReadError>(
-            read(probe, key, |it| whole_number(it, 1_000_000_000))?.filter(|number| *number > 0).unwrap_or(default),
+            read(probe, key, |value| whole_number(value, 1_000_000_000))?.filter(|number| *number > 0).unwrap_or(default),
         )
     };
     let seconds = |key: &str, default: u32| Ok::<_, ReadError>(Duration::from_secs(number(key, default)?.into()));

@@ -1,5 +1,4 @@
-//! Pruning of a large dump: the fields that do not affect placement are more than half of what `kubectl` prints, and most of
-//! the time that reading takes.
+//! Prunes large cluster dumps. Fields that do not affect placement make up more than half of `kubectl` output, and most of the parsing time.
 
 /// Keys whose values are not read.
 const UNREAD_KEYS: [&str; 14] = [
@@ -19,34 +18,33 @@ const UNREAD_KEYS: [&str; 14] = [
     "volumesInUse",
 ];
 
-/// Texts from this length on are shortened, in bytes.
+/// The minimum size of a text that is pruned, in bytes.
 const PRUNE_BYTES_MIN: usize = 1_000_000;
 
-/// A long text in block style with the lines below such keys left empty, so that all others stay where they are. `None`
-/// for a short text. What is left may be no YAML where the text is unusual: then the whole has to be read.
+/// Blanks the lines below `UNREAD_KEYS` in block-style YAML, preserving line numbers. Returns `None` for a short text or JSON. Unusual input may yield invalid YAML, in which case the caller must parse the full text.
 pub fn prune(text: &str) -> Option<String> {
     if text.len() < PRUNE_BYTES_MIN || text.starts_with('{') {
         return None;
     }
-    let mut kept = String::with_capacity(text.len() / 2);
-    let mut above = None;
-    // During a resize the statuses of containers say what they hold.
+    let mut pruned = String::with_capacity(text.len() / 2);
+    let mut skipped_key_indent = None;
+    // During a resize, the container statuses hold the actual resources, so they are needed.
     let is_resizing = text.contains("PodResize") || text.contains(" resize: ");
     for line in text.split_inclusive('\n') {
         let indent = line.len() - line.trim_start_matches(' ').len();
         let is_item = line[indent..].starts_with("- ");
-        // The items of a list may stand below their key, or as far to the left.
-        if above.is_some_and(|key| indent > key || indent == key && is_item || line.trim().is_empty()) {
-            kept.push('\n');
+        // List items may be indented further than their key, or equally.
+        if skipped_key_indent.is_some_and(|key_indent| indent > key_indent || indent == key_indent && is_item || line.trim().is_empty()) {
+            pruned.push('\n');
             continue;
         }
-        kept.push_str(line);
+        pruned.push_str(line);
         let start = indent + if is_item { 2 } else { 0 };
         let (key, value) = line[start..].split_once(':').unwrap_or_default();
         let is_unread = matches!(value.trim(), "" | "|" | "|-" | ">" | ">-")
             && UNREAD_KEYS.contains(&key)
             && !(is_resizing && key.ends_with("Statuses"));
-        above = is_unread.then_some(start);
+        skipped_key_indent = is_unread.then_some(start);
     }
-    Some(kept)
+    Some(pruned)
 }

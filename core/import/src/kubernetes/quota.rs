@@ -9,55 +9,55 @@ use crate::tree::{one_of, read, required, text};
 use switchyard_algorithms::kube::{Container, Labels, Operator, PodTemplate, Quantities, Requirement, Selector};
 use switchyard_base::yaml::{Node, ReadError};
 
-/// Under a quota of one of these, each container has to state it, unless the pod states resources as a whole.
+/// The resources that every container must specify if a quota limits them, unless the pod has pod-level resources.
 const REQUIRED: [&str; 4] = ["requests.cpu", "requests.memory", "limits.cpu", "limits.memory"];
 
-/// What a pod counts for in quotas.
+/// The amounts that one pod counts against quotas.
 #[derive(Clone, Debug, Default)]
 pub struct QuotaCharge {
     namespace: String,
-    /// `pods`, `requests.cpu`, ...
+    /// The amounts by quota resource name, such as `pods` or `requests.cpu`.
     pub amounts: Quantities,
-    /// Those of [`REQUIRED`] that a container does not state, each with the first such container.
+    /// The resources in [`REQUIRED`] that some container omits, each with the name of the first such container.
     unstated: Vec<(&'static str, String)>,
-    /// The scopes that it is in. The value is its priority class.
+    /// The quota scopes that the pod belongs to, each mapped to the pod's priority class.
     scopes: Labels,
 }
 
-/// One line of a ResourceQuota.
+/// The limit on one resource in a ResourceQuota.
 #[derive(Clone, Debug)]
 pub struct Quota {
     pub namespace: String,
     pub name: String,
-    /// `pods`, `requests.cpu`, ...
+    /// The quota resource name, such as `pods` or `requests.cpu`.
     pub resource: String,
     pub hard: i64,
     pub used: i64,
-    /// Selects among the scopes of a [`QuotaCharge`].
+    /// The selector that the scopes of a [`QuotaCharge`] must match.
     scopes: Selector,
 }
 
 impl QuotaCharge {
-    /// `total` is the sum over `amounts`, without the overhead of `pod`.
+    /// Computes the charge of a pod. `total` is the total of `amounts`, without the overhead of `pod`.
     pub(super) fn new(spec: &PodSpec, pod: &PodTemplate, amounts: &Amounts, mut total: Container) -> Self {
         let mut charge = Self { namespace: pod.namespace.clone(), ..Self::default() };
-        let states = |amounts: &Container, key: &str| match key.split_once('.') {
+        let specifies = |amounts: &Container, key: &str| match key.split_once('.') {
             Some(("requests", name)) => amounts.requests.contains_key(name),
             other => other.is_some_and(|(_, name)| amounts.limits.contains_key(name)),
         };
-        let unstated = |key| Some((key, amounts.containers.iter().find(|it| !states(&it.amounts, key))?.name.clone()));
+        let unstated = |key| Some((key, amounts.containers.iter().find(|container| !specifies(&container.amounts, key))?.name.clone()));
         charge.unstated.extend(REQUIRED.into_iter().filter(|_| amounts.pod_level.is_none()).filter_map(unstated));
-        let is_best_effort = ["cpu", "memory"].iter().all(|name| total.requests.get(*name).is_none_or(|it| *it == 0));
+        let is_best_effort = ["cpu", "memory"].iter().all(|name| total.requests.get(*name).is_none_or(|request| *request == 0));
         let required = pod.affinity.iter().chain(&pod.anti_affinity);
-        let preferred = pod.preferred_affinity.iter().chain(&pod.preferred_anti_affinity).map(|it| &it.term);
-        let crosses = required.chain(preferred).any(|it| !it.namespaces.is_empty() || it.namespace_selector.is_some());
+        let preferred = pod.preferred_affinity.iter().chain(&pod.preferred_anti_affinity).map(|weighted| &weighted.term);
+        let is_cross_namespace = required.chain(preferred).any(|term| !term.namespaces.is_empty() || term.namespace_selector.is_some());
         let scopes = [
             Some(if is_best_effort { "BestEffort" } else { "NotBestEffort" }),
             Some(if spec.has_deadline { "Terminating" } else { "NotTerminating" }),
-            crosses.then_some("CrossNamespacePodAffinity"),
+            is_cross_namespace.then_some("CrossNamespacePodAffinity"),
             (!spec.priority_class.is_empty()).then_some("PriorityClass"),
         ];
-        charge.scopes.extend(scopes.into_iter().flatten().map(|it| (it.to_owned(), spec.priority_class.clone())));
+        charge.scopes.extend(scopes.into_iter().flatten().map(|scope| (scope.to_owned(), spec.priority_class.clone())));
         let mut overhead =
             Container { requests: pod.overhead.clone(), limits: pod.overhead.clone(), image: String::new() };
         overhead.limits.retain(|name, _| total.limits.contains_key(name));
@@ -68,14 +68,14 @@ impl QuotaCharge {
         charge
     }
 
-    /// What the pod holds of its node, overhead included.
+    /// Returns the resources that the pod reserves on its node, including overhead.
     pub(super) fn requests(&self) -> impl Iterator<Item = (&str, i64)> {
         self.amounts.iter().filter_map(|(key, amount)| Some((key.strip_prefix("requests.")?, *amount)))
     }
 }
 
 impl Quota {
-    /// What the pod counts for here; `None` when a container does not state it.
+    /// Returns the amount that `pod` counts against this quota, or `None` if a container omits a required resource.
     pub fn requested_by(&self, pod: &QuotaCharge) -> Option<i64> {
         self.container_lacking_resource(pod).is_none().then(|| self.usage_of(pod))
     }
@@ -84,7 +84,7 @@ impl Quota {
         pod.amounts.get(&self.resource).copied().unwrap_or(0)
     }
 
-    /// The first container that does not state the resource, although it has to.
+    /// Returns the name of the first container that omits this quota's resource although it is required.
     pub fn container_lacking_resource<'a>(&self, pod: &'a QuotaCharge) -> Option<&'a str> {
         pod.unstated.iter().find(|(resource, _)| *resource == self.resource).map(|(_, name)| name.as_str())
     }
@@ -94,59 +94,58 @@ impl Quota {
     }
 }
 
-/// The quota that admits the fewest more of a pod, and how many.
+/// Returns the quota that admits the fewest further copies of `pod`, and that number.
 pub fn tightest_quota<'a>(quotas: &'a [Quota], pod: &QuotaCharge) -> Option<(&'a Quota, i64)> {
-    let room = |quota: &'a Quota| match quota.requested_by(pod) {
-        Some(asked) => Some((quota, (quota.hard - quota.used).max(0).checked_div(asked)?)),
+    let with_headroom = |quota: &'a Quota| match quota.requested_by(pod) {
+        Some(requested) => Some((quota, (quota.hard - quota.used).max(0).checked_div(requested)?)),
         None => Some((quota, 0)),
     };
-    quotas.iter().filter(|quota| quota.covers(pod)).filter_map(room).min_by_key(|(_, room)| *room)
+    quotas.iter().filter(|quota| quota.covers(pod)).filter_map(with_headroom).min_by_key(|(_, headroom)| *headroom)
 }
 
-/// The quota that refuses a pod.
+/// Returns a quota that rejects `pod`, if any.
 pub fn refusing_quota<'a>(quotas: &'a [Quota], pod: &QuotaCharge) -> Option<&'a Quota> {
-    tightest_quota(quotas, pod).filter(|(_, room)| *room == 0).map(|(quota, _)| quota)
+    tightest_quota(quotas, pod).filter(|(_, headroom)| *headroom == 0).map(|(quota, _)| quota)
 }
 
-/// Counts so many of a pod in, or out.
+/// Charges the matching quotas for `pods` copies of `pod`. A negative count releases them.
 pub fn charge(quotas: &mut [Quota], pod: &QuotaCharge, pods: i64) {
     for quota in quotas.iter_mut().filter(|quota| quota.covers(pod)) {
         quota.used = quota.used.saturating_add(pods.saturating_mul(quota.usage_of(pod))).max(0);
     }
 }
 
-/// Counts the existing pods in, each kind with its number. A quota's status also counts pods that are not in the files; a
-/// manifest of a quota has no status.
+/// Sets each quota's usage to the charge of the `existing` pods (each with its count), or to the usage in its status if that is larger. A status also counts pods that are not in the files, but a manifest has no status.
 pub fn charge_existing<'a>(quotas: &mut [Quota], existing: impl Iterator<Item = (&'a QuotaCharge, i64)>) {
     let reported: Vec<i64> = quotas.iter_mut().map(|quota| std::mem::take(&mut quota.used)).collect();
     existing.for_each(|(pod, pods)| charge(quotas, pod, pods));
     quotas.iter_mut().zip(reported).for_each(|(quota, reported)| quota.used = quota.used.max(reported));
 }
 
-/// Links of the second release hold a `scopeSelector` without its content.
+/// Returns whether the quota has an empty `scopeSelector`. Share links from Switchyard's second release omit the selector's content.
 pub fn has_unknown_scopes(quota: &Node) -> bool {
     at(quota, &["spec", "scopeSelector"]).is_some_and(|selector| list_at(selector, &["matchExpressions"]).is_empty())
 }
 
 fn scopes(spec: &Node) -> Result<Selector, ReadError> {
-    let named = |it: &Node| Requirement::new(text(it)?, Operator::Exists, Vec::new()).map_err(to_read_error);
-    let expression = |it: &Node| {
-        let operator = required(it, "operator", |it| one_of(it, &Operator::ALL))?;
-        Requirement::new(required(it, "scopeName", text)?, operator, read_list(it, "values", text)?)
+    let named = |node: &Node| Requirement::new(text(node)?, Operator::Exists, Vec::new()).map_err(to_read_error);
+    let expression = |node: &Node| {
+        let operator = required(node, "operator", |value| one_of(value, &Operator::ALL))?;
+        Requirement::new(required(node, "scopeName", text)?, operator, read_list(node, "values", text)?)
             .map_err(to_read_error)
     };
-    let selected = read(spec, "scopeSelector", |it| read_list(it, "matchExpressions", expression))?;
+    let selected = read(spec, "scopeSelector", |node| read_list(node, "matchExpressions", expression))?;
     Ok(read_list(spec, "scopes", named)?.into_iter().chain(selected.into_iter().flatten()).collect())
 }
 
-/// The lines of a quota, each with the usage that its status reports.
+/// Parses a ResourceQuota into one `Quota` per resource, each with the usage from its status.
 pub fn quotas(object: &Object) -> Result<Vec<Quota>, ReadError> {
     let namespace = object.namespace()?;
     let name = object.name()?;
     let hard = read(object.node, "spec", |spec| quantities(spec, "hard"))?.unwrap_or_default();
     let used = read(object.node, "status", |status| quantities(status, "used"))?.unwrap_or_default();
     let scopes = read(object.node, "spec", scopes)?.unwrap_or_default();
-    let line = |(key, hard): (String, i64)| Quota {
+    let to_quota = |(key, hard): (String, i64)| Quota {
         namespace: namespace.clone(),
         name: name.clone(),
         hard,
@@ -159,5 +158,5 @@ pub fn quotas(object: &Object) -> Result<Vec<Quota>, ReadError> {
             _ => key,
         },
     };
-    Ok(hard.into_iter().map(line).collect())
+    Ok(hard.into_iter().map(to_quota).collect())
 }

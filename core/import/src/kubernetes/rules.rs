@@ -11,7 +11,7 @@ use switchyard_base::hint::short;
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{Budget, CONTAINERS, Match, Portion};
 
-/// The places of a `behavior`: in `autoscaling/v2`, in `autoscaling/v1` and in a ScaledObject.
+/// The paths of an autoscaler's `behavior` in `autoscaling/v2`, in `autoscaling/v1` and in a ScaledObject.
 const BEHAVIORS: [&[&str]; 3] = [
     &["spec", "behavior"],
     &["metadata", "annotations", "autoscaling.alpha.kubernetes.io/behavior"],
@@ -26,7 +26,7 @@ pub struct Rules {
     scalers: Vec<Scaler>,
 }
 
-/// A budget for the pods with these labels in its namespace. Without a selector, for none.
+/// A PodDisruptionBudget for the pods in `namespace` that match `labels`. It selects no pods if `labels` is `None`.
 struct DisruptionBudget {
     pub name: String,
     pub namespace: String,
@@ -40,13 +40,14 @@ struct Scaler {
     pub namespace: String,
     /// The kind and name of the workload.
     pub target: (String, String),
-    pub replicas: (u16, u16),
-    /// Without a `behavior`, upstream scales by an older rule than the one that a scenario's `autoscale` follows.
+    pub min_replicas: u16,
+pub max_replicas: u16,
+    /// Whether `behavior` is set. If not, Kubernetes uses an older scaling rule than a scenario's `autoscale`.
     pub has_behavior: bool,
 }
 
 impl Rules {
-    /// Takes an object, if it is one of these. False when it is not.
+    /// Records `object` if it is a budget, quota, autoscaler or admission object. Returns whether it was one.
     pub fn try_add(&mut self, object: &Object, cx: &mut Context) -> Result<bool, ReadError> {
         let node = object.node;
         match (object.kind.as_str(), object.group.as_str()) {
@@ -60,7 +61,7 @@ impl Rules {
                 });
             }
             ("ResourceQuota", "") if !quota::has_unknown_scopes(node) => match quota::quotas(object) {
-                Ok(lines) => self.quotas.extend(lines),
+                Ok(quotas) => self.quotas.extend(quotas),
                 Err(error) => cx.leave_out(object.locate(error))?,
             },
             ("LimitRange" | "RuntimeClass", _) => {
@@ -75,7 +76,7 @@ impl Rules {
         Ok(true)
     }
 
-    /// Does to workloads what these say.
+    /// Applies the autoscaler bounds, admission control and disruption budgets to `services`.
     pub fn apply(&mut self, services: &mut [NamespacedService], cx: &mut Context) {
         clamp_replicas(services, self, cx);
         creation::admit_replicas(services, &mut self.quotas, cx);
@@ -83,32 +84,32 @@ impl Rules {
     }
 }
 
-/// Keeps replicas within what their autoscalers allow.
+/// Clamps each workload's replicas to the range of its autoscaler.
 fn clamp_replicas(services: &mut [NamespacedService], rules: &Rules, cx: &mut Context) {
     for scaler in &rules.scalers {
         let (kind, name) = &scaler.target;
         let is_target = |key: &Key| key.kind == *kind && key.name == *name && key.namespace == scaler.namespace;
-        if !services.iter().any(|placed| is_target(&placed.key)) {
-            let own = short(&scaler.name);
+        if !services.iter().any(|entry| is_target(&entry.key)) {
+            let scaler_name = short(&scaler.name);
             let name = short(name);
             cx.ignored
-                .add(format!("the autoscaler {own} is not simulated: {name}, which it scales, is not in the file"));
+                .add(format!("the autoscaler {scaler_name} is not simulated: {name}, which it scales, is not in the file"));
         }
-        for NamespacedService { converted, .. } in services.iter_mut().filter(|placed| is_target(&placed.key)) {
+        for NamespacedService { converted, .. } in services.iter_mut().filter(|entry| is_target(&entry.key)) {
             let service = &mut converted.service;
-            // An autoscaler leaves alone what was scaled to nothing.
+            // An autoscaler ignores a workload that was scaled to zero.
             if service.replicas > 0 {
-                service.replicas = service.replicas.clamp(scaler.replicas.0.max(1), scaler.replicas.1.max(1));
+                service.replicas = service.replicas.clamp(scaler.min_replicas.max(1), scaler.max_replicas.max(1));
                 service.placed_on.truncate(service.replicas.into());
             }
-            let word = format!(
+            let note = format!(
                 "the autoscaler {} is not simulated, as a manifest has no load: the replicas of {} stay at {}. To \
                  simulate it, import the file and give the scenario a `workload` and `autoscale`",
                 short(&scaler.name),
                 service.name,
                 service.replicas
             );
-            cx.ignored.add(word);
+            cx.ignored.add(note);
             if !scaler.has_behavior {
                 cx.ignored.add(no_behavior_note(&short(&scaler.name)));
             }
@@ -116,8 +117,7 @@ fn clamp_replicas(services: &mut [NamespacedService], rules: &Rules, cx: &mut Co
     }
 }
 
-/// A scenario cannot express upstream's rule: no policies give max(2n, 4) for every n, and its window on the way up takes
-/// the lowest recommendation, not the highest.
+/// Returns the note for an autoscaler without `behavior`. A scenario cannot express the Kubernetes rule: no policies give max(2n, 4) for every n, and a scenario's scale-up window takes the lowest recommendation, not the highest.
 fn no_behavior_note(name: &str) -> String {
     format!(
         "the autoscaler {name} has no `behavior`, so Kubernetes scales up to at most max(2n, 4) replicas per sync, towards the \
@@ -130,32 +130,32 @@ fn no_behavior_note(name: &str) -> String {
 /// Gives each budget to the services that it selects.
 fn apply_budgets(services: &mut [NamespacedService], budgets: &[DisruptionBudget], cx: &mut Context) {
     for DisruptionBudget { name, namespace, labels, budget } in budgets {
-        let mut any = false;
+        let mut has_match = false;
         for NamespacedService { converted: ConvertedService { service, .. }, key } in services.iter_mut() {
-            let matches = labels.as_ref().is_some_and(|all| all.iter().all(|label| label.holds(&service.labels)));
+            let matches = labels.as_ref().is_some_and(|selector| selector.iter().all(|label| label.holds(&service.labels)));
             if !matches || key.namespace != *namespace {
                 continue;
             }
-            any = true;
+            has_match = true;
             match service.budget {
                 None => service.budget = Some(*budget),
                 Some(_) => cx.ignored.add(format!("{} has a second budget: {name}", service.name)),
             }
         }
-        if !any {
+        if !has_match {
             cx.ignored.add(format!("the budget {name} selects no pods in the file"));
         }
     }
 }
 
-/// A PodDisruptionBudget: of the pods with which labels, and how much. One without a selector is of none.
+/// Parses the `spec` of a PodDisruptionBudget into its selector and budget. A missing selector selects no pods.
 fn budget(spec: &Node, cx: &mut Context) -> Result<(Option<Match>, Budget), ReadError> {
     let min_available = read(spec, "minAvailable", portion)?;
     let max_unavailable = read(spec, "maxUnavailable", portion)?;
     if min_available.is_some() && max_unavailable.is_some() {
         return Err(ReadError::at(spec.mark, "minAvailable and maxUnavailable: expected one of them"));
     }
-    // Of a budget that says neither the disruption controller expects no pods, and then it lets none go.
+    // If neither field is set, the disruption controller expects no pods, and so allows no evictions.
     let max_unavailable = max_unavailable.or(Some(Portion::Count(0)).filter(|_| min_available.is_none()));
     let labels = read(spec, "selector", selector)?.as_ref().map(expressions);
     let used = ["minAvailable", "maxUnavailable", "selector", "unhealthyPodEvictionPolicy"];
@@ -163,20 +163,21 @@ fn budget(spec: &Node, cx: &mut Context) -> Result<(Option<Match>, Budget), Read
     Ok((labels, Budget { min_available, max_unavailable }))
 }
 
-fn scaler(object: &Object, [min, max]: [&str; 2], fewest: u16) -> Result<Scaler, ReadError> {
+fn scaler(object: &Object, [min_key, max_key]: [&str; 2], default_min: u16) -> Result<Scaler, ReadError> {
     let count = |node: &Node| Ok::<_, ReadError>(whole_number(node, u32::MAX)?.min(CONTAINERS as u32) as u16);
     required(object.node, "spec", |spec| {
         let target = required(spec, "scaleTargetRef", |target| {
             let kind = read(target, "kind", text)?.unwrap_or_else(|| "Deployment".to_owned());
             Ok((kind, required(target, "name", text)?))
         })?;
-        let fewest = read(spec, min, count)?.unwrap_or(fewest);
-        let most = read(spec, max, count)?.unwrap_or(u16::MAX);
+        let min_replicas = read(spec, min_key, count)?.unwrap_or(default_min);
+        let max_replicas = read(spec, max_key, count)?.unwrap_or(u16::MAX);
         Ok(Scaler {
             name: object.name()?,
             namespace: object.namespace()?,
             target,
-            replicas: (fewest, most.max(fewest)),
+            min_replicas,
+max_replicas: max_replicas.max(min_replicas),
             has_behavior: BEHAVIORS
                 .iter()
                 .any(|path| path.iter().try_fold(object.node, |node, key| field(node, key)).is_some()),
@@ -184,10 +185,10 @@ fn scaler(object: &Object, [min, max]: [&str; 2], fewest: u16) -> Result<Scaler,
     })
 }
 
-/// A [`portion`] for `maxSurge`, which may be above 100%. No update makes more new pods than there are to be.
+/// Parses `maxSurge` like [`portion`], but caps values above 100%, since an update never creates more new pods than the desired count.
 pub fn surge(node: &Node, ignored: &mut Ignored) -> Result<Portion, ReadError> {
-    let Value::Text(word) = &node.value else { return portion(node) };
-    match word.strip_suffix('%').and_then(|number| number.parse::<u32>().ok()) {
+    let Value::Text(value) = &node.value else { return portion(node) };
+    match value.strip_suffix('%').and_then(|number| number.parse::<u32>().ok()) {
         Some(percent @ 101..) => {
             ignored.add(format!("a maxSurge of {percent}% is taken as 100%: with either, all new pods start at once"));
             Ok(Portion::Percent(100))
@@ -196,16 +197,16 @@ pub fn surge(node: &Node, ignored: &mut Ignored) -> Result<Portion, ReadError> {
     }
 }
 
-/// A number of pods, or a part of them such as 25%.
+/// Parses a number of pods, or a percentage such as 25%.
 pub fn portion(node: &Node) -> Result<Portion, ReadError> {
-    let wrong = || unexpected(node, "a number of pods such as 2, or a part of them from 0% to 100%");
+    let invalid = || unexpected(node, "a number of pods such as 2, or a part of them from 0% to 100%");
     match &node.value {
-        Value::Unsigned(count) => u16::try_from(*count).map(Portion::Count).map_err(|_| wrong()),
-        Value::Text(word) => {
-            let percent = word.strip_suffix('%').and_then(|number| number.parse().ok());
-            let number = || word.parse().ok().map(Portion::Count);
-            percent.filter(|percent| *percent <= 100).map(Portion::Percent).or_else(number).ok_or_else(wrong)
+        Value::Unsigned(count) => u16::try_from(*count).map(Portion::Count).map_err(|_| invalid()),
+        Value::Text(value) => {
+            let percent = value.strip_suffix('%').and_then(|number| number.parse().ok());
+            let number = || value.parse().ok().map(Portion::Count);
+            percent.filter(|percent| *percent <= 100).map(Portion::Percent).or_else(number).ok_or_else(invalid)
         }
-        _ => Err(wrong()),
+        _ => Err(invalid()),
     }
 }

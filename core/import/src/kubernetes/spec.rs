@@ -1,4 +1,4 @@
-//! Pod specs before admission: what the scheduler, limit ranges and quotas look at.
+//! Pod specs before admission, with the fields that the scheduler, limit ranges and quotas use.
 
 use super::amounts::Amounts;
 use super::placement::constraints;
@@ -10,20 +10,20 @@ use switchyard_algorithms::kube::{
 };
 use switchyard_base::yaml::{Node, ReadError};
 
-/// What the names of host ports begin with. No resource has a blank in its name.
+/// The prefix of the pseudo-resources that model host ports. No real resource has a space in its name.
 pub const PORT_PREFIX: &str = "port ";
-/// A pod on every address takes all of a host port; a pod on one address takes 1 of these, and all of that address's.
+/// The capacity of a host port pseudo-resource. A pod that binds all addresses takes all of it. A pod that binds one address takes 1 unit, plus all of that address's own resource.
 pub const HOST_PORT_CAPACITY: i64 = 1 << 20;
 pub const NOT_READY: &str = "node.kubernetes.io/not-ready";
 pub const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
 
-/// The handler of an error in a field that a pod can do without: it gives the error back, or lets the field be left out.
+/// A handler for errors in optional fields. It returns the error to fail, or `Ok` to skip the field.
 pub type OnError<'a> = &'a mut dyn FnMut(ReadError) -> Result<(), ReadError>;
 
 /// A Pod, or the template of a workload.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PodSpec {
-    /// Its namespace, labels, constraints and overhead.
+    /// The pod's namespace, labels, constraints and overhead.
     pub template: PodTemplate,
     pub amounts: Amounts,
     pub ports: Quantities,
@@ -35,14 +35,14 @@ pub struct PodSpec {
     /// A scheduler other than the default one.
     pub scheduler: Option<String>,
     pub has_deadline: bool,
-    /// True when it was read from a pod that admission has let in.
+    /// Whether the spec comes from a pod that has already passed admission.
     pub was_admitted: bool,
-    /// For how many seconds it tolerates an unreachable node; `None` for ever.
+    /// The number of seconds that the pod tolerates an unreachable node, or `None` for no limit.
     pub unreachable_seconds: Option<u32>,
 }
 
 impl PodSpec {
-    /// Reads what has the `metadata` and `spec` of a pod.
+    /// Parses a Pod or pod template: a map with `metadata` and `spec`.
     pub fn read(pod: &Node, namespace: String, on_error: OnError) -> Result<Self, ReadError> {
         let labels = own_labels(pod)?;
         required(pod, "spec", |spec| {
@@ -68,45 +68,45 @@ impl PodSpec {
         })
     }
 
-    /// True for a Pod in a manifest, as opposed to one that a cluster has.
+    /// Returns whether the Pod is only in a manifest, and does not exist in a cluster yet.
     pub fn is_unsubmitted(&self) -> bool {
         !self.was_admitted && self.node_name.is_none()
     }
 
-    /// Whether a pod has all that a template states. Admission and webhooks may have added more.
+    /// Returns whether this pod has everything that `template` specifies. Admission and webhooks may have added more.
     pub fn covers(&self, template: &Self) -> bool {
-        let own = &self.template;
-        let stated = &template.template;
-        fn has_all<T: PartialEq>(own: &[T], stated: &[T]) -> bool {
-            stated.iter().all(|it| own.contains(it))
+        let actual = &self.template;
+        let expected = &template.template;
+        fn has_all<T: PartialEq>(actual: &[T], expected: &[T]) -> bool {
+            expected.iter().all(|value| actual.contains(value))
         }
-        let labels = [(&own.labels, &stated.labels), (&own.node_selector, &stated.node_selector)];
+        let labels = [(&actual.labels, &expected.labels), (&actual.node_selector, &expected.node_selector)];
         let classes =
             [(&self.priority_class, &template.priority_class), (&self.runtime_class, &template.runtime_class)];
         self.amounts.covers(&template.amounts)
-            && labels.iter().all(|(own, stated)| stated.iter().all(|(key, value)| own.get(key) == Some(value)))
-            && classes.iter().all(|(own, stated)| stated.is_empty() || own == stated)
-            && (stated.node_affinity == NodeAffinity::default() || own.node_affinity == stated.node_affinity)
-            && has_all(&own.tolerations, &stated.tolerations)
-            && has_all(&own.spread, &stated.spread)
-            && has_all(&own.affinity, &stated.affinity)
-            && has_all(&own.anti_affinity, &stated.anti_affinity)
+            && labels.iter().all(|(actual, expected)| expected.iter().all(|(key, value)| actual.get(key) == Some(value)))
+            && classes.iter().all(|(actual, expected)| expected.is_empty() || actual == expected)
+            && (expected.node_affinity == NodeAffinity::default() || actual.node_affinity == expected.node_affinity)
+            && has_all(&actual.tolerations, &expected.tolerations)
+            && has_all(&actual.spread, &expected.spread)
+            && has_all(&actual.affinity, &expected.affinity)
+            && has_all(&actual.anti_affinity, &expected.anti_affinity)
             && template.ports.keys().all(|port| self.ports.contains_key(port))
     }
 }
 
-/// The term that only the node of this name meets.
+/// Returns a node selector term that matches only the node `name`.
 pub fn node_name_term(name: &str) -> NodeTerm {
     NodeTerm { fields: [Requirement::equals("metadata.name", name)].into_iter().collect(), ..NodeTerm::default() }
 }
 
-/// Confines a pod to the node of this name.
+/// Restricts `pod` to the node `name`.
 pub(super) fn require_node(pod: &mut PodTemplate, name: &str) {
     let terms = pod.node_affinity.required.get_or_insert_with(|| vec![NodeTerm::default()]);
     terms.iter_mut().for_each(|term| term.fields = node_name_term(name).fields);
 }
 
-/// A pod that names its node passes no scheduler. The kubelet checks room, ports, labels and `NoExecute` taints.
+/// Binds `pod` directly to the node `name`, bypassing the scheduler. Only the kubelet's checks remain: capacity, ports, labels and `NoExecute` taints.
 pub(super) fn pin(pod: &mut PodTemplate, name: &str) {
     require_node(pod, name);
     let operator = TolerationOperator::Exists;
@@ -121,12 +121,12 @@ pub(super) fn pin(pod: &mut PodTemplate, name: &str) {
 fn host_ports(spec: &Node) -> Quantities {
     let key = if text_at(spec, &["hostNetwork"]) == Some("true") { "containerPort" } else { "hostPort" };
     let sidecars =
-        list_at(spec, &["initContainers"]).iter().filter(|it| text_at(it, &["restartPolicy"]) == Some("Always"));
+        list_at(spec, &["initContainers"]).iter().filter(|container| text_at(container, &["restartPolicy"]) == Some("Always"));
     let mut taken = Quantities::new();
     for port in
         list_at(spec, &["containers"]).iter().chain(sidecars).flat_map(|container| list_at(container, &["ports"]))
     {
-        let Some(number) = field(port, key).and_then(|it| text(it).ok()).filter(|it| it != "0") else { continue };
+        let Some(number) = field(port, key).and_then(|value| text(value).ok()).filter(|value| value != "0") else { continue };
         let name = format!("{number}/{}", text_at(port, &["protocol"]).unwrap_or("TCP"));
         match text_at(port, &["hostIP"]).filter(|address| !["", "0.0.0.0"].contains(address)) {
             Some(address) => {
@@ -139,10 +139,10 @@ fn host_ports(spec: &Node) -> Quantities {
     taken
 }
 
-/// The first toleration that matches counts. Admission gives 300 s to a pod without one.
+/// Returns how long the pod tolerates an unreachable node, from the first matching toleration. Admission adds a default of 300 s if none matches.
 fn unreachable_seconds(spec: &Node, pod: &PodTemplate) -> Result<Option<u32>, ReadError> {
     let taint = Taint { key: UNREACHABLE.to_owned(), value: String::new(), effect: Effect::NoExecute };
-    let times = read_list(spec, "tolerations", |it| read(it, "tolerationSeconds", seconds))?;
+    let times = read_list(spec, "tolerations", |toleration| read(toleration, "tolerationSeconds", seconds))?;
     let first = pod.tolerations.iter().position(|toleration| toleration.tolerates(&taint));
     Ok(first.map_or(Some(300), |index| times[index]))
 }

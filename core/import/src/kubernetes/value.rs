@@ -7,12 +7,12 @@ use switchyard_algorithms::kube::{Invalid, Labels, Quantities};
 use switchyard_base::order::Gather as _;
 use switchyard_base::yaml::{Node, Pair, ReadError, Value};
 
-/// The value at the end of some keys.
+/// Returns the value at the key path `path` below `node`.
 pub fn at<'n, 'a>(node: &'n Node<'a>, path: &[&str]) -> Option<&'n Node<'a>> {
     path.iter().try_fold(node, |node, key| field(node, key))
 }
 
-/// The text at the end of some keys. YAML makes a truth value of `true` without quotes.
+/// Returns the string at `path`. Booleans count as strings, because YAML parses an unquoted `true` as a boolean.
 pub fn text_at<'n>(node: &'n Node, path: &[&str]) -> Option<&'n str> {
     match &at(node, path)?.value {
         Value::Text(text) => Some(text),
@@ -21,17 +21,17 @@ pub fn text_at<'n>(node: &'n Node, path: &[&str]) -> Option<&'n str> {
     }
 }
 
-/// The whole number at the end of some keys.
+/// Returns the non-negative integer at `path`.
 pub fn number_at(node: &Node, path: &[&str]) -> Option<u32> {
     whole_number(at(node, path)?, i32::MAX as u32).ok()
 }
 
-/// The items at the end of some keys.
+/// Returns the items of the list at `path`, or an empty slice if there is none.
 pub fn list_at<'n, 'a>(node: &'n Node<'a>, path: &[&str]) -> &'n [Node<'a>] {
     at(node, path).and_then(|list| items(list).ok()).unwrap_or_default()
 }
 
-pub fn own_labels(object: &Node) -> Result<Labels, ReadError> {
+/*>>metadata_labels*/ pub fn own_labels(object: &Node) -> Result<Labels, ReadError> {
     Ok(read(object, "metadata", |metadata| read(metadata, "labels", labels))?.flatten().unwrap_or_default())
 }
 
@@ -47,20 +47,20 @@ pub fn is_condition_true(condition: &Node) -> bool {
     matches!(text_at(condition, &["status"]), Some("True" | "true"))
 }
 
-/// The amounts under a key: millicores, bytes or pieces, rounded up as Kubernetes does.
+/// Parses the resource amounts under `key` into millicores, bytes or counts, rounded up as Kubernetes does.
 pub fn quantities(node: &Node, key: &str) -> Result<Quantities, ReadError> {
-    let one = |pair: &Pair| {
+    let read_entry = |pair: &Pair| {
         let value = quantity(&pair.node).map_err(|error| error.within(&pair.key))?;
         let value = if is_cpu(&pair.key) { value * 1_000.0 } else { value };
         // A product of doubles may lie just above the whole number that was written.
-        let whole = if (value - value.round()).abs() <= value * 1e-15 { value.round() } else { value.ceil() };
-        Ok((pair.key.to_string(), whole as i64))
+        let rounded = if (value - value.round()).abs() <= value * 1e-15 { value.round() } else { value.ceil() };
+        Ok((pair.key.to_string(), rounded as i64))
     };
-    let is_stated = |pair: &&Pair| !matches!(pair.node.value, Value::Null);
-    Ok(read(node, key, |map| entries(map)?.iter().filter(is_stated).map(one).try_gather())?.unwrap_or_default())
+    let has_value = |pair: &&Pair| !matches!(pair.node.value, Value::Null);
+    Ok(read(node, key, |map| entries(map)?.iter().filter(has_value).map(read_entry).try_gather())?.unwrap_or_default())
 }
 
-/// Seconds, of which Kubernetes takes 64 bits; less than none are none.
+/// Parses a number of seconds, which has 64 bits in Kubernetes, and clamps it to the range of `u32`.
 pub fn seconds(node: &Node) -> Result<u32, ReadError> {
     match node.value {
         Value::Unsigned(seconds) => Ok(u32::try_from(seconds).unwrap_or(u32::MAX)),
@@ -69,11 +69,11 @@ pub fn seconds(node: &Node) -> Result<u32, ReadError> {
     }
 }
 
-/// A moment as the API server writes it, `2026-03-01T09:30:00Z`, in seconds since 1970.
+/// Parses the timestamp at `path`, such as `2026-03-01T09:30:00Z`, into Unix seconds.
 pub fn timestamp_at(node: &Node, path: &[&str]) -> Option<i64> {
     let text = text_at(node, path)?;
     let number = |from: usize, digits: usize| text.get(from..from + digits)?.parse::<u16>().ok().map(i64::from);
-    // In a year that begins in March the leap day is the last.
+    // Count years from March, so that the leap day is the last day of a year.
     let months = number(0, 4)? * 12 + number(5, 2)? - 3;
     let year = months / 12;
     let month = months % 12;

@@ -1,4 +1,4 @@
-//! One line of a log.
+//! Parses one job line of a Standard Workload Format log.
 
 use switchyard_base::clock::Duration;
 use switchyard_base::hint::short;
@@ -25,21 +25,35 @@ const COLUMNS: [&str; 18] = [
     "think time",
 ];
 
-/// The columns that are used, as indices into [`COLUMNS`].
-const USED: [usize; 8] = [1, 3, 4, 6, 7, 8, 11, 14];
+// Indices into `COLUMNS`.
+const JOB_NUMBER: usize = 0;
+const SUBMIT_TIME: usize = 1;
+const RUN_TIME: usize = 3;
+const ALLOCATED_PROCESSORS: usize = 4;
+const USED_MEMORY: usize = 6;
+const REQUESTED_PROCESSORS: usize = 7;
+const REQUESTED_TIME: usize = 8;
+const STATUS: usize = 10;
+const USER: usize = 11;
+const QUEUE: usize = 14;
+const PRECEDING_JOB: usize = 16;
 
-/// What is used of a line; `None` for -1.
+/// The columns whose values the simulation uses. They must be -1 or non-negative.
+const USED: [usize; 8] =
+    [SUBMIT_TIME, RUN_TIME, ALLOCATED_PROCESSORS, USED_MEMORY, REQUESTED_PROCESSORS, REQUESTED_TIME, USER, QUEUE];
+
+/// The fields of a job line that the importer uses. Unknown values (-1) are `None`.
 pub(super) struct Job {
     pub number: i64,
     pub submit_time: Option<Duration>,
     pub run_time: Option<Duration>,
-    /// Those that it was given, or else those that it asked for.
+    /// The number of allocated processors, or else of requested ones.
     pub processors: Option<u32>,
-    /// True when the log says that it was given none.
+    /// Whether the log records zero allocated processors.
     unplaced: bool,
-    /// The time that was asked for.
+    /// The run time that the user requested.
     pub requested_time: Option<Duration>,
-    /// Kilobytes for each processor.
+    /// The memory used per processor, in kilobytes.
     pub memory: Option<f64>,
     status: i8,
     pub user: Option<i64>,
@@ -52,20 +66,20 @@ impl Job {
         let mut numbers = [0.0; 18];
         let mut count = 0;
         for word in text.split_whitespace() {
-            let fault = |name: &str, message: String| {
+            let error_at = |name: &str, message: String| {
                 let before = word.as_ptr() as usize - text.as_ptr() as usize;
                 let column = text[..before].chars().count() as u32 + 1;
                 ScenarioError { line, column, path: name.to_owned(), message }
             };
             let Some(name) = COLUMNS.get(count) else {
-                return Err(fault("", format!("more than 18 columns: {word:?} is extra")));
+                return Err(error_at("", format!("more than 18 columns: {word:?} is extra")));
             };
             let number =
-                number(word).ok_or_else(|| fault(name, format!("{:?} where a number was expected", short(word))))?;
-            // Clocks that were set back leave odd numbers where nothing depends on them.
+                number(word).ok_or_else(|| error_at(name, format!("{:?} where a number was expected", short(word))))?;
+            // Clock adjustments can produce negative values, which are harmless in unused columns.
             if number < 0.0 && number != -1.0 && USED.contains(&count) {
                 let message = format!("{number} where a number from 0 up, or -1 for unknown, was expected");
-                return Err(fault(name, message));
+                return Err(error_at(name, message));
             }
             numbers[count] = number;
             count += 1;
@@ -75,36 +89,36 @@ impl Job {
             let message = format!("the line ends after {count} of 18 columns: expected the {} here", COLUMNS[count]);
             return Err(ScenarioError { line, column, path: String::new(), message });
         }
-        let known = |place: usize| (numbers[place] >= 0.0).then_some(numbers[place]);
-        let above_zero = |place: usize| known(place).filter(|number| *number > 0.0);
-        let whole = |place: usize| known(place).map(|number| number as i64);
-        let time = |place: usize| known(place).and_then(Duration::from_secs_f64);
+        let value = |index: usize| (numbers[index] >= 0.0).then_some(numbers[index]);
+        let above_zero = |index: usize| value(index).filter(|number| *number > 0.0);
+        let integer = |index: usize| value(index).map(|number| number as i64);
+        let time = |index: usize| value(index).and_then(Duration::from_secs_f64);
         Ok(Self {
-            number: numbers[0] as i64,
-            submit_time: time(1),
-            run_time: time(3),
-            processors: above_zero(4).or(above_zero(7)).map(|count| count as u32),
-            unplaced: numbers[4] == 0.0,
-            requested_time: time(8).filter(|time| !time.is_zero()),
-            memory: above_zero(6),
-            status: numbers[10] as i8,
-            user: whole(11),
-            queue: whole(14),
-            has_predecessor: above_zero(16).is_some(),
+            number: numbers[JOB_NUMBER] as i64,
+            submit_time: time(SUBMIT_TIME),
+            run_time: time(RUN_TIME),
+            processors: above_zero(ALLOCATED_PROCESSORS).or(above_zero(REQUESTED_PROCESSORS)).map(|count| count as u32),
+            unplaced: numbers[ALLOCATED_PROCESSORS] == 0.0,
+            requested_time: time(REQUESTED_TIME).filter(|time| !time.is_zero()),
+            memory: above_zero(USED_MEMORY),
+            status: numbers[STATUS] as i8,
+            user: integer(USER),
+            queue: integer(QUEUE),
+            has_predecessor: above_zero(PRECEDING_JOB).is_some(),
         })
     }
 
-    /// True for one stretch of a job that was swapped out in between: it goes on (2), or ends there (3, 4).
+    /// Returns whether this line is a partial execution of a swapped-out job: one that continues (status 2) or the last (3 or 4).
     pub fn is_part(&self) -> bool {
         (2..=4).contains(&self.status)
     }
 
-    /// Whether it was cancelled (5) or failed while it waited.
+    /// Returns whether the job was cancelled (status 5) or failed while waiting.
     pub fn never_started(&self) -> bool {
         self.run_time.is_none_or(Duration::is_zero) && (self.status == 5 || self.unplaced)
     }
 
-    /// Takes in a later part of the same job.
+    /// Merges a later partial execution of the same job into this one.
     pub fn join(&mut self, part: &Self) {
         self.run_time = match (self.run_time, part.run_time) {
             (Some(a), Some(b)) => Some(Duration(a.0.saturating_add(b.0))),
@@ -117,7 +131,7 @@ impl Job {
     }
 }
 
-/// A number as logs write it: nearly always a whole one, which is read in a tenth of the time.
+/// Parses a number. Nearly all are integers, for which the fast path takes a tenth of the time.
 fn number(word: &str) -> Option<f64> {
     let digits = word.strip_prefix('-').unwrap_or(word).as_bytes();
     if (1..=15).contains(&digits.len()) && digits.iter().all(u8::is_ascii_digit) {

@@ -5,7 +5,7 @@ use super::units::attach_units;
 /// Headings that the rules for single words would split, or join to the heading before them.
 const PHRASES: [[&str; 3]; 3] =
     [["time", "units", "required"], ["time", "units", "needed"], ["cpu", "time", "required"]];
-/// The most words between a pair of brackets that are kept in one cell.
+/// The maximum number of words in brackets that are kept in one cell.
 const BRACKET_WORDS_MAX: usize = 4;
 
 /// Returns `line` with a tab between its cells.

@@ -1,6 +1,6 @@
 //! Tables with a column for each burst, such as `CPU Burst, I/O Burst, CPU Burst`.
 //!
-//! It takes 3 adjacent columns that alternate: alone, a heading such as `I/O` may mean anything.
+//! At least 3 adjacent columns must alternate, because a heading such as `I/O` is ambiguous on its own.
 
 use super::columns::{Heading, column_by_name};
 use super::devices::is_device;
@@ -8,9 +8,9 @@ use super::names::KNOWN_COLUMNS;
 use super::number::{NumberFormat, time_unit};
 use csv::StringRecord;
 
-/// Names of I/O on no particular device.
+/// Headings of I/O bursts on no particular device.
 const IO: [&str; 8] = ["io", "ioburst", "iobursttime", "iotime", "iowait", "io时间", "io操作", "io操作时间"];
-/// Names of I/O that name its device.
+/// Device names, each with the headings of its I/O bursts.
 const DEVICES: [(&str, &[&str]); 5] = [
     ("input", &["inputtime"]),
     ("output", &["outputtime"]),
@@ -18,7 +18,7 @@ const DEVICES: [(&str, &[&str]); 5] = [
     ("输出", &["输出", "输出时间"]),
     ("打印", &["打印", "打印时间"]),
 ];
-/// What is a CPU burst here, beside the names of a length.
+/// Headings of CPU bursts, in addition to the names of the `length` column.
 const CPU: [&str; 4] = ["cpu", "compute", "计算", "计算时间"];
 
 /// A column that holds one burst of each job.
@@ -26,9 +26,9 @@ const CPU: [&str; 4] = ["cpu", "compute", "计算", "计算时间"];
 pub(super) struct BurstColumn {
     /// The column's index in a row.
     pub index: usize,
-    /// The seconds in the unit that the heading or a row of units names.
+    /// The column's unit in seconds, from its heading or from a row of units.
     pub unit: Option<f64>,
-    /// `None` for the CPU; empty for I/O that overlaps.
+    /// The I/O device. It is `None` for a CPU burst, and empty for I/O that does not queue for a device.
     pub device: Option<String>,
     /// The heading without its digits and brackets.
     word: String,
@@ -61,12 +61,12 @@ pub(super) fn columns(header: &StringRecord) -> Vec<BurstColumn> {
         columns.push(BurstColumn { index, unit, device, word });
     }
     let alternates = |pair: &[BurstColumn]| pair[0].index + 1 == pair[1].index && pair[0].is_cpu() != pair[1].is_cpu();
-    // Beside a column for the length, `cpu` is the number of processors.
+    // If another column has the length, `cpu` is the number of processors.
     let has_processors = columns.iter().any(|column| column.word == "cpu") && !has_alike_cpu_headings(&columns);
     if columns.len() < 3 || !columns.windows(2).all(alternates) || has_processors {
         return Vec::new();
     }
-    // A label that a CPU column has too, such as `(estimated)`, describes the numbers.
+    // A label that a CPU column also has, such as `(estimated)`, is not a device.
     for device in columns.iter_mut().filter_map(|column| column.device.as_mut()) {
         if !is_device(device) || cpu_labels.contains(device) {
             device.clear();

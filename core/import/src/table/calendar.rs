@@ -1,7 +1,6 @@
-//! Clocks and dates as logs and spreadsheets write them: `8:00`, `4-01:02:03`, `2026-03-01T10:00:00+01:00`, `31.01.2026 9:30`,
-//! `1/31/2026 9:30 PM`, `31 Jan 2026`.
+//! Parses clock times and dates from logs and spreadsheets: `8:00`, `4-01:02:03`, `2026-03-01T10:00:00+01:00`, `31.01.2026 9:30`, `1/31/2026 9:30 PM`, `31 Jan 2026`.
 //!
-//! A date without a zone is taken for UTC: a change to summer time is not seen.
+//! A date without a time zone is read as UTC, so daylight saving changes are ignored.
 
 /// Seconds in a day.
 pub(super) const DAY: f64 = 86_400.0;
@@ -10,37 +9,36 @@ pub(super) const HOUR: f64 = 3_600.0;
 
 const MONTHS: [&str; 12] = ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
 
-/// What a table means by `03/01/2026`.
+/// The order of day and month in a date such as `03/01/2026`.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum DateOrder {
     DayFirst,
     MonthFirst,
-    /// The table does not tell.
+    /// The order cannot be inferred from the table.
     Unclear,
 }
 
-/// Seconds in `1:02:03`, in `4-01:02:03` of Slurm and in `8:00 PM`. Of two numbers the first counts `first` seconds, an hour
-/// or a minute, unless days before them or a fraction behind them tell.
-pub(super) fn parse_clock(cell: &str, first: f64) -> Option<f64> {
+/// Parses a clock time such as `1:02:03`, Slurm's `4-01:02:03` or `8:00 PM` into seconds. In a two-part time, the first number has the unit `leading_unit` (an hour or a minute, in seconds), unless a day count, AM/PM or a fraction determines the unit.
+pub(super) fn parse_clock(cell: &str, leading_unit: f64) -> Option<f64> {
     if !cell.contains(':') {
         return None;
     }
-    let digits = cell.trim_end_matches(|letter: char| letter.is_ascii_alphabetic() || letter.is_whitespace());
-    let half = cell[digits.len()..].trim().to_ascii_lowercase();
+    let digits = cell.trim_end_matches(|ch: char| ch.is_ascii_alphabetic() || ch.is_whitespace());
+    let am_pm = cell[digits.len()..].trim().to_ascii_lowercase();
     let (days, rest) = digits.split_once('-').unwrap_or(("", digits));
-    let whole = |part: &str| part.parse::<u32>().ok().map(f64::from);
-    let sixtieths = |part: &str| part.replace(',', ".").parse().ok().filter(|it: &f64| (0.0..=60.0).contains(it));
+    let integer = |part: &str| part.parse::<u32>().ok().map(f64::from);
+    let sixtieths = |part: &str| part.replace(',', ".").parse().ok().filter(|value: &f64| (0.0..=60.0).contains(value));
     let (head, last) = rest.rsplit_once(':')?;
     let seconds = match head.split_once(':') {
-        Some((hours, minutes)) => whole(hours)? * HOUR + whole(minutes)? * 60.0 + sixtieths(last)?,
+        Some((hours, minutes)) => integer(hours)? * HOUR + integer(minutes)? * 60.0 + sixtieths(last)?,
         None if last.len() < 2 => return None,
-        None if !days.is_empty() || !half.is_empty() => whole(head)? * HOUR + sixtieths(last)? * 60.0,
-        None if last.len() > 2 => whole(head)? * 60.0 + sixtieths(last)?,
-        None => whole(head)? * first + sixtieths(last)? * (first / 60.0),
+        None if !days.is_empty() || !am_pm.is_empty() => integer(head)? * HOUR + sixtieths(last)? * 60.0,
+        None if last.len() > 2 => integer(head)? * 60.0 + sixtieths(last)?,
+        None => integer(head)? * leading_unit + sixtieths(last)? * (leading_unit / 60.0),
     };
     let since_12 = if seconds >= 12.0 * HOUR { seconds - 12.0 * HOUR } else { seconds };
-    match half.as_str() {
-        "" if digits.contains('-') => Some(whole(days)? * DAY + seconds),
+    match am_pm.as_str() {
+        "" if digits.contains('-') => Some(integer(days)? * DAY + seconds),
         "" => Some(seconds),
         "am" => Some(since_12),
         "pm" => Some(since_12 + 12.0 * HOUR),
@@ -48,7 +46,7 @@ pub(super) fn parse_clock(cell: &str, first: f64) -> Option<f64> {
     }
 }
 
-/// True for a clock of two whole numbers, which could be hours and minutes or minutes and seconds.
+/// Returns whether `cell` is a two-part time that could be either hours and minutes or minutes and seconds.
 pub(super) fn is_two_part_clock(cell: &str) -> bool {
     parse_clock(cell, HOUR) != parse_clock(cell, 60.0)
 }
@@ -57,10 +55,10 @@ pub(super) fn is_two_part_clock(cell: &str) -> bool {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Date {
     year: i64,
-    /// Month and day; where `is_ambiguous`, in the order in which they are written.
+    /// The month and the day. If `is_ambiguous` is set, they are in the order written.
     numbers: [i64; 2],
     is_ambiguous: bool,
-    /// Since midnight in UTC.
+    /// The time of day, in seconds since midnight UTC.
     seconds: f64,
 }
 
@@ -78,16 +76,16 @@ impl Date {
         };
         let mut words = day.split(['-', '/', '.', ',', ' ']).filter(|word| !word.is_empty());
         let parts = [words.next()?, words.next()?, words.next()?];
-        let number = |place: usize| parts[place].parse::<u16>().ok().map(i64::from);
-        let month = |place: usize| {
-            let name = parts[place].get(..3)?;
+        let number = |index: usize| parts[index].parse::<u16>().ok().map(i64::from);
+        let month = |index: usize| {
+            let name = parts[index].get(..3)?;
             Some(MONTHS.iter().position(|month| month.eq_ignore_ascii_case(name))? as i64 + 1)
         };
         let (year, numbers, is_ambiguous) = match (month(0), month(1)) {
             (None, named) if parts[0].len() == 4 => (number(0)?, [named.or(number(1))?, number(2)?], false),
             (Some(month), _) => (number(2)?, [month, number(1)?], false),
             (_, Some(month)) => (number(2)?, [month, number(0)?], false),
-            // Thousands may have a blank before them.
+            // Digits with spaces are more likely a number with thousands separators.
             _ if day.trim_end_matches([',', ' ']).contains(' ') => return None,
             _ if day.contains('.') => (number(2)?, [number(1)?, number(0)?], false),
             _ => (number(2)?, [number(0)?, number(1)?], true),
@@ -98,7 +96,7 @@ impl Date {
         (exists && words.next().is_none()).then_some(date)
     }
 
-    /// The order that this date proves, as `31/01/2026` does.
+    /// Returns the order of day and month that this date implies, as `31/01/2026` does.
     pub fn order(&self) -> DateOrder {
         match self.numbers {
             [13..=31, _] if self.is_ambiguous => DateOrder::DayFirst,
@@ -107,12 +105,12 @@ impl Date {
         }
     }
 
-    /// The two numbers of which either may be the day.
+    /// Returns the first two numbers of the date, if either could be the day.
     pub fn ambiguous_numbers(&self) -> Option<[i64; 2]> {
         self.is_ambiguous.then_some(self.numbers)
     }
 
-    /// Seconds since 1970; `None` when there is no such day in that order, or the order would have to be known.
+    /// Returns the Unix time in seconds, or `None` if the date is invalid in `order`, or if the order is needed but unclear.
     pub fn unix_seconds(&self, order: DateOrder) -> Option<f64> {
         let [month, day] = match (self.is_ambiguous, order) {
             (true, DateOrder::Unclear) => return None,
@@ -122,19 +120,19 @@ impl Date {
         if !(1970..=9_999).contains(&self.year) || !(1..=12).contains(&month) || !(1..=31).contains(&day) {
             return None;
         }
-        // Years that begin in March end in their leap day.
+        // Count years from March, so that the leap day is the last day of a year.
         let (year, month) = if month > 2 { (self.year, month - 3) } else { (self.year - 1, month + 9) };
         let days = year * 365 + year / 4 - year / 100 + year / 400 + (month * 153 + 2) / 5 + day - 719_469;
         Some(days as f64 * DAY + self.seconds)
     }
 }
 
-/// Seconds since midnight in UTC of `10:00:00`, with `Z`, `UTC`, `+01:00`, `+0100` or `+01` behind it.
+/// Parses a time such as `10:00:00`, optionally followed by `Z`, `UTC`, `+01:00`, `+0100` or `+01`, into seconds since midnight UTC.
 fn time_of_day(text: &str) -> Option<f64> {
     let text = text.trim_end_matches('Z').trim_end_matches("UTC").trim_end_matches("GMT").trim_end();
     let Some(sign) = text.find(['+', '-']) else { return parse_clock(text, HOUR) };
     let zone = text[sign + 1..].replace(':', "");
     let number = u32::from(zone.parse::<u16>().ok()?);
-    let ahead = 60.0 * f64::from(if zone.len() > 2 { number / 100 * 60 + number % 100 } else { number * 60 });
-    Some(parse_clock(text[..sign].trim_end(), HOUR)? - if text[sign..].starts_with('+') { ahead } else { -ahead })
+    let utc_offset = 60.0 * f64::from(if zone.len() > 2 { number / 100 * 60 + number % 100 } else { number * 60 });
+    Some(parse_clock(text[..sign].trim_end(), HOUR)? - if text[sign..].starts_with('+') { utc_offset } else { -utc_offset })
 }

@@ -1,4 +1,4 @@
-//! The state of a form in which the user says which heading is which column.
+//! The state of a form in which the user assigns a table's headings to known columns.
 
 use super::columns::{Columns, Heading};
 use super::map::ColumnMap;
@@ -11,97 +11,97 @@ use csv::StringRecord;
 use std::collections::BTreeMap;
 use switchyard_base::hint::cut;
 
-/// The most headings that are offered.
+/// The maximum number of headings offered.
 const HEADINGS_MAX: usize = 200;
 
-/// The headings of a table that is not fully understood, and the columns that they are so far.
+/// The headings of a table that was not fully recognised, and their current assignment to columns.
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ColumnChooser {
-    /// Each once, with its cell of the first row.
+    /// The distinct headings, each with a sample cell from the first row.
     headings: Vec<(String, String)>,
     /// The index in `headings` of each column that the table has.
     picks: BTreeMap<&'static str, usize>,
-    /// Only what the user changed, so that the rest is read as in any table.
+    /// The user's changes only, so that the other columns are still detected automatically.
     map: ColumnMap,
     is_refused: bool,
 }
 
 impl ColumnChooser {
-    /// `None` for a text without a header, and for a table whose columns are all read or are results.
-    pub fn of(text: &str) -> Option<Self> {
+    /// Creates a chooser for the table in `text`. Returns `None` if it has no header, or if every column is recognised or holds results.
+    /*>>from_text*/ pub fn of(text: &str) -> Option<Self> {
         let head = sheet::head(text);
         let map = ColumnMap::default();
         if let Ok(mut sheet) = Sheet::find(head, &map) {
             let survey = Survey::of(&mut sheet);
-            survey.unused_columns(&sheet).find(|place| !Heading::of(&sheet.header[*place]).is_result())?;
-            let first = sheet.rows().1.filter_map(Result::ok).find(|row| !is_rule(row))?;
-            return Some(Self::new(&sheet.header, &first, &sheet.columns));
+            survey.unused_columns(&sheet).find(|index| !Heading::of(&sheet.header[*index]).is_result())?;
+            let first_row = sheet.rows().1.filter_map(Result::ok).find(|row| !is_rule(row))?;
+            return Some(Self::new(&sheet.header, &first_row, &sheet.columns));
         }
-        let (header, first) = sheet::likely_header(head)?;
-        let mut chooser = Self { is_refused: true, ..Self::new(&header, &first, &Columns::of(&header, &map)) };
+        let (header, first_row) = sheet::likely_header(head)?;
+        let mut chooser = Self { is_refused: true, ..Self::new(&header, &first_row, &Columns::of(&header, &map)) };
         if chooser.heading_of("arrival").is_none() {
-            // Leaving the choice empty answers the doubt about a heading that resembles an arrival.
+            // Map the arrival to no heading explicitly, so that a heading that resembles "arrival" causes no error.
             chooser.pick("arrival", None);
         }
         Some(chooser)
     }
 
-    /// The same for a file, which may be packed; `None` for one of another format.
+    /// Creates a chooser for a file, which may be gzipped. Returns `None` if the file is not a table or needs no chooser.
     pub fn of_file(name: &str, bytes: &[u8]) -> Option<Self> {
-        let incoming = Incoming::new(bytes).ok().filter(|it| it.log(None, name) == Some(Format::Csv))?;
+        let incoming = Incoming::new(bytes).ok().filter(|file| file.log(None, name) == Some(Format::Csv))?;
         Self::of(&encoding::decode(&incoming.bytes(0).ok()?)?)
     }
 
-    fn new(header: &StringRecord, first: &StringRecord, columns: &Columns) -> Self {
+    fn new(header: &StringRecord, first_row: &StringRecord, columns: &Columns) -> Self {
         let mut headings: Vec<(String, String)> = Vec::new();
-        for (place, heading) in header.iter().enumerate().take(HEADINGS_MAX) {
-            if !heading.is_empty() && headings.iter().all(|(known, _)| known != heading) {
-                headings.push((heading.to_owned(), cut(first.get(place).unwrap_or_default(), 20)));
+        for (index, heading) in header.iter().enumerate().take(HEADINGS_MAX) {
+            if !heading.is_empty() && headings.iter().all(|(existing, _)| existing != heading) {
+                headings.push((heading.to_owned(), cut(first_row.get(index).unwrap_or_default(), 20)));
             }
         }
         let mut picks = BTreeMap::new();
         for (column, _) in KNOWN_COLUMNS {
-            let stand_in = match column {
+            let fallback = match column {
                 "name" => "id",
                 "deadline" => "due",
                 "cpu" => "nodes",
                 _ => column,
             };
             let heading =
-                columns.position_of(column).or(columns.position_of(stand_in)).and_then(|(place, _)| header.get(place));
-            let index = headings.iter().position(|(known, _)| Some(known.as_str()) == heading);
+                columns.position_of(column).or(columns.position_of(fallback)).and_then(|(index, _)| header.get(index));
+            let index = headings.iter().position(|(existing, _)| Some(existing.as_str()) == heading);
             picks.extend(index.map(|index| (column, index)));
         }
         Self { headings, picks, map: ColumnMap::default(), is_refused: false }
     }
 
-    /// True when the table cannot be read until the user chooses.
+    /// Returns whether the table cannot be read until the user assigns columns.
     pub fn needs_choice(&self) -> bool {
         self.is_refused
     }
 
-    /// The headings, each with its cell of the first row.
+    /// Returns the headings, each with a sample cell from the first row.
     pub fn headings(&self) -> &[(String, String)] {
         &self.headings
     }
 
-    /// The index of a column's heading.
+    /// Returns the index of the heading assigned to `column`.
     pub fn heading_of(&self, column: &str) -> Option<usize> {
         self.picks.get(column).copied()
     }
 
-    /// Makes the heading at `index` this column and no other, or says that the table has no such column.
+    /// Assigns the heading at `index` to `column` and to no other. `None` declares that the table has no such column.
     pub fn pick(&mut self, column: &'static str, index: Option<usize>) {
         let index = index.filter(|index| *index < self.headings.len());
-        let holders = self.picks.iter().filter(|(_, held)| Some(**held) == index).map(|(holder, _)| *holder);
-        // A column's stand-in goes with it, or it would be read in its place.
-        let stand_in =
-            [("name", "id"), ("cpu", "nodes")].into_iter().find(|(own, _)| *own == column && index.is_none());
-        for holder in holders.chain([column]).chain(stand_in.map(|(_, other)| other)).collect::<Vec<_>>() {
-            self.picks.remove(holder);
+        let conflicts = self.picks.iter().filter(|(_, picked)| Some(**picked) == index).map(|(name, _)| *name);
+        // Clear the column's fallback too, or it would be read instead.
+        let fallback =
+            [("name", "id"), ("cpu", "nodes")].into_iter().find(|(primary, _)| *primary == column && index.is_none());
+        for name in conflicts.chain([column]).chain(fallback.map(|(_, other)| other)).collect::<Vec<_>>() {
+            self.picks.remove(name);
             // The keys of `picks` are known columns.
-            let _ = self.map.set(holder, "");
+            let _ = self.map.set(name, "");
         }
         if let Some(index) = index
             && self.map.set(column, &self.headings[index].0).is_ok()
@@ -110,12 +110,12 @@ impl ColumnChooser {
         }
     }
 
-    /// True when the choices say how long tasks run.
+    /// Returns whether the assignments determine how long tasks run.
     pub fn is_complete(&self) -> bool {
         self.picks.contains_key("length") || self.picks.contains_key("start") && self.picks.contains_key("end")
     }
 
-    /// What to read the table with.
+    /// Returns the mapping with which to read the table.
     pub fn column_map(&self) -> &ColumnMap {
         &self.map
     }

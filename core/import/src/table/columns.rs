@@ -1,50 +1,48 @@
-//! The columns of a header (`names.rs`): in any case, with blanks, underscores or hyphens between the words, and with a unit
-//! in brackets or behind the name.
+//! Matches headings to the known columns in `names.rs`. Matching ignores case, spaces, underscores and hyphens, and allows a unit in brackets or after the name.
 
 use super::bursts::{self, BurstColumn};
 use super::map::ColumnMap;
-use super::names::{AFFIXES, FOREIGN_NAMES, KNOWN_COLUMNS, RESULTS, SYMBOLS, fold_letter};
+use super::names::{AFFIXES, Affixes, FOREIGN_NAMES, KNOWN_COLUMNS, RESULTS, SYMBOLS, fold_letter};
 use super::number::{NumberFormat, size_unit, time_unit};
 use csv::StringRecord;
 use switchyard_base::hint::short;
 
-/// What the head of a column says: its names without what stands between their words, and the unit of its numbers.
+/// A normalised column heading: its name in lower case without word separators, and its unit.
 pub(super) struct Heading {
     pub word: String,
-    /// What stands in brackets behind them, without `in`.
+    /// The text in brackets after the name, without a leading `in`.
     pub unit: String,
 }
 
 impl Heading {
-    pub fn of(cell: &str) -> Self {
+    /*>>parse*/ pub fn of(cell: &str) -> Self {
         let cell = cell.trim_start_matches('#').trim();
         let cell = if cell.is_empty() { "#" } else { cell };
         let (name, bracket) = match cell.split_once(['(', '[', '（']) {
             Some((name, rest)) if !name.trim().is_empty() => (name, rest.trim_end_matches([')', ']', '）', ' ', ':'])),
             _ => (cell, ""),
         };
-        // A tab would be between two columns.
-        let between = |letter: &char| (*letter == '\t' || !letter.is_whitespace()) && !"_-.*`:/'’的".contains(*letter);
-        let word: String = name.to_lowercase().chars().filter(between).map(fold_letter).collect();
+        // Keep tabs, because they separate columns and not words.
+        let is_significant = |ch: &char| (*ch == '\t' || !ch.is_whitespace()) && !"_-.*`:/'’的".contains(*ch);
+        let word: String = name.to_lowercase().chars().filter(is_significant).map(fold_letter).collect();
         let bracket = bracket.trim().to_lowercase();
         let word = if bracket.starts_with("abs") && word == "deadline" { word + "absolute" } else { word };
-        let unit = ["in ", "en ", "em ", "单位：", "单位:"].iter().find_map(|before| bracket.strip_prefix(before));
+        let unit = ["in ", "en ", "em ", "单位：", "单位:"].iter().find_map(|prefix| bracket.strip_prefix(prefix));
         Self { word, unit: unit.unwrap_or(&bracket).trim().to_owned() }
     }
 
-    /// The place among [`KNOWN_COLUMNS`] of what this names, how sure that is (less is surer), and seconds or megabytes in one of
-    /// its numbers.
+    /// Returns the matching column's index in [`KNOWN_COLUMNS`], the rank of the match (lower is more certain), and the heading's unit in seconds or megabytes.
     fn known_column(&self) -> Option<(usize, usize, Option<f64>)> {
         if let Some((column, rank)) = column_by_name(&self.word) {
             return Some((column, rank, unit_of(column, &self.unit)));
         }
-        // `burst_ms`
-        let cut = |(at, _): (usize, char)| {
-            time_unit(&self.word[at..]).or(size_unit(&self.word[at..]))?;
-            let (column, rank) = column_by_name(&self.word[..at])?;
-            Some((column, rank, Some(unit_of(column, &self.word[at..])?)))
+        // Try a unit suffix, as in `burst_ms`.
+        let split_unit_at = |(offset, _): (usize, char)| {
+            time_unit(&self.word[offset..]).or(size_unit(&self.word[offset..]))?;
+            let (column, rank) = column_by_name(&self.word[..offset])?;
+            Some((column, rank, Some(unit_of(column, &self.word[offset..])?)))
         };
-        self.word.char_indices().skip(2).take(WORD_MAX).find_map(cut)
+        self.word.char_indices().skip(2).take(WORD_MAX).find_map(split_unit_at)
     }
 
     pub fn is_result(&self) -> bool {
@@ -52,47 +50,53 @@ impl Heading {
     }
 }
 
-/// More letters than any name has.
+/// An upper bound on the length of a column name, in characters.
 const WORD_MAX: usize = 40;
+/// The penalty added to the rank of a match in `FOREIGN_NAMES`.
+const FOREIGN_PENALTY: usize = 50;
+/// The penalty added to the rank of a match that needs an affix removed.
+const AFFIX_PENALTY: usize = 100;
+/// The index of the `id` column in `KNOWN_COLUMNS`.
+const ID_COLUMN: usize = 3;
 
-/// The place among [`KNOWN_COLUMNS`] of the column with this name, and how sure that is: a name with an affix is the least sure.
+/// Returns the index in [`KNOWN_COLUMNS`] of the column named `word`, and the rank of the match. Lower ranks are more certain, and names with an affix rank last.
 pub(super) fn column_by_name(word: &str) -> Option<(usize, usize)> {
     let find = |word: &str| {
         let rank = |names: &[&str]| names.iter().position(|name| *name == word);
-        let further = || FOREIGN_NAMES.iter().find_map(|(column, names)| Some((rank(names)? + 50, index_of(column)?)));
-        let known = KNOWN_COLUMNS.iter().enumerate().find_map(|(column, (_, names))| Some((column, rank(names)?)));
-        known.or_else(|| further().map(|(rank, column)| (column, rank)))
+        let foreign = || FOREIGN_NAMES.iter().find_map(|(column, names)| Some((rank(names)? + FOREIGN_PENALTY, index_of(column)?)));
+        let direct = KNOWN_COLUMNS.iter().enumerate().find_map(|(column, (_, names))| Some((column, rank(names)?)));
+        direct.or_else(|| foreign().map(|(rank, column)| (column, rank)))
     };
-    let affixed = |[before, behind, columns]: &[&[&str]; 3]| {
+    let affixed = |Affixes { prefixes, suffixes, columns }: &Affixes| {
         let mut stems = vec![word];
-        // Chinese has several at once, in this order: `作业所需CPU执行时间`.
-        for affix in *before {
+        // Chinese headings can have several prefixes, in the listed order: `作业所需CPU执行时间`.
+        for affix in *prefixes {
             for index in 0..stems.len() {
                 stems.extend(stems[index].strip_prefix(affix));
             }
         }
-        let cut = stems.iter().flat_map(|stem| behind.iter().filter_map(|affix| stem.strip_suffix(affix)));
+        let without_suffix = stems.iter().flat_map(|stem| suffixes.iter().filter_map(|affix| stem.strip_suffix(affix)));
         stems[1..]
             .iter()
             .copied()
-            .chain(cut)
+            .chain(without_suffix)
             .filter_map(find)
             .find(|(column, _)| columns.contains(&KNOWN_COLUMNS[*column].0))
     };
-    find(word).or_else(|| AFFIXES.iter().find_map(affixed).map(|(column, rank)| (column, rank + 100)))
+    find(word).or_else(|| AFFIXES.iter().find_map(affixed).map(|(column, rank)| (column, rank + AFFIX_PENALTY)))
 }
 
 fn index_of(column: &str) -> Option<usize> {
-    KNOWN_COLUMNS.iter().position(|(known, _)| *known == column)
+    KNOWN_COLUMNS.iter().position(|(name, _)| *name == column)
 }
 
-/// The unit that any heading names for a column: in brackets, or as the last of its words.
+/// Returns the unit for `column` that `heading` gives in brackets or as its last word.
 fn unit_in(heading: &str, column: usize) -> Option<f64> {
     let last = || heading.rsplit_once([' ', '_', '-', '/']).and_then(|(_, last)| unit_of(column, &last.to_lowercase()));
     unit_of(column, &Heading::of(heading).unit).or_else(last)
 }
 
-/// What a unit is in seconds or megabytes, for a column that has such numbers.
+/// Returns the size of the unit `word` in seconds or megabytes, if `column` holds times or sizes.
 fn unit_of(column: usize, word: &str) -> Option<f64> {
     match KNOWN_COLUMNS[column].0 {
         "arrival" | "length" | "deadline" | "estimate" | "period" | "io_every" | "io_length" => time_unit(word),
@@ -102,34 +106,34 @@ fn unit_of(column: usize, word: &str) -> Option<f64> {
     }
 }
 
-/// Where each known column stands in a row.
+/// The position of each known column in a table's rows.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Columns {
-    /// By the place among [`KNOWN_COLUMNS`]: the place in a row, and what one of its numbers is in seconds or megabytes.
+    /// The cell index and unit (in seconds or megabytes) of each column, indexed like [`KNOWN_COLUMNS`].
     positions: [Option<(usize, f64)>; KNOWN_COLUMNS.len()],
-    /// Those of a table with a column for each burst.
+    /// The burst columns, if the table has one column per burst.
     pub bursts: Vec<BurstColumn>,
-    /// How many columns the header has, those without a name included.
+    /// The number of columns in the header, including unnamed ones.
     pub width: usize,
-    /// True when numbers follow the first name: then this is a row of a table whose rows are columns.
+    /// Whether numbers follow the first heading, which indicates a transposed table.
     pub is_transposed: bool,
-    /// True when the row lacks a heading that the user names.
+    /// Whether the row lacks a heading that the user has mapped.
     pub is_incomplete: bool,
-    /// By the place among [`KNOWN_COLUMNS`]: whether the user says where the column is, or that there is none.
+    /// Whether the user has mapped each column or declared it absent, indexed like [`KNOWN_COLUMNS`].
     is_mapped: [bool; KNOWN_COLUMNS.len()],
-    /// The places in a row of the columns whose unit is written out.
+    /// The cell indices of the columns that have an explicit unit.
     with_unit: Vec<usize>,
-    /// Notes on the headings whose reading is a guess.
+    /// Notes on the headings whose interpretation is a guess.
     pub notes: Vec<String>,
 }
 
 impl Columns {
-    /// Which columns a row names, when it is taken for the header.
-    pub fn of(row: &StringRecord, map: &ColumnMap) -> Self {
+    /// Detects the columns of `row`, treating it as the header.
+    /*>>from_header*/ pub fn of(row: &StringRecord, map: &ColumnMap) -> Self {
         let mut columns = Self::mapped(row, map);
         let mut ranks = [usize::MAX; KNOWN_COLUMNS.len()];
         let mut symbols = [None; SYMBOLS.len()];
-        let mut lettered = Vec::new();
+        let mut with_d_suffix = Vec::new();
         if !columns.is_mapped("length") {
             columns.bursts = bursts::columns(row);
         }
@@ -137,54 +141,55 @@ impl Columns {
             columns.use_first_burst_as_length();
             ranks[index_of("length").unwrap_or_default()] = 0;
         }
-        let is_digit = |letter: char| letter.is_ascii_digit();
-        for (place, cell) in row.iter().enumerate() {
-            if cell.trim().is_empty() || columns.reads_column(place) {
+        let is_digit = |ch: char| ch.is_ascii_digit();
+        for (index, cell) in row.iter().enumerate() {
+            if cell.trim().is_empty() || columns.reads_column(index) {
                 continue;
             }
             columns.is_transposed |=
-                place > 0 && if map.is_empty() { cell.contains(is_digit) } else { cell.starts_with(is_digit) };
-            let head = Heading::of(cell);
-            lettered.extend((head.unit == "d").then_some(place));
-            let letter = head.word.strip_suffix('i').unwrap_or(&head.word);
-            if let Some(symbol) = SYMBOLS.iter().position(|(_, letters)| letters.contains(&letter)) {
-                symbols[symbol] = Some((place, time_unit(&head.unit).unwrap_or(1.0)));
-                columns.with_unit.extend(time_unit(&head.unit).map(|_| place));
+                index > 0 && if map.is_empty() { cell.contains(is_digit) } else { cell.starts_with(is_digit) };
+            let heading = Heading::of(cell);
+            with_d_suffix.extend((heading.unit == "d").then_some(index));
+            let stem = heading.word.strip_suffix('i').unwrap_or(&heading.word);
+            if let Some(symbol) = SYMBOLS.iter().position(|(_, spellings)| spellings.contains(&stem)) {
+                symbols[symbol] = Some((index, time_unit(&heading.unit).unwrap_or(1.0)));
+                columns.with_unit.extend(time_unit(&heading.unit).map(|_| index));
             }
-            let known =
-                head.known_column().filter(|(column, rank, _)| *rank < ranks[*column] && !columns.is_mapped[*column]);
-            if let Some((column, rank, unit)) = known {
+            let matched =
+                heading.known_column().filter(|(column, rank, _)| *rank < ranks[*column] && !columns.is_mapped[*column]);
+            if let Some((column, rank, unit)) = matched {
                 ranks[column] = rank;
-                columns.with_unit.extend(unit.map(|_| place));
-                columns.positions[column] = Some((place, unit.unwrap_or(1.0)));
+                columns.with_unit.extend(unit.map(|_| index));
+                columns.positions[column] = Some((index, unit.unwrap_or(1.0)));
             }
         }
         // In `Deadline (D)` the letter is a symbol, unless lengths are in days too.
-        if let Some((place, _)) = columns.position_of("deadline").filter(|(place, _)| lettered.contains(place))
-            && columns.position_of("length").is_none_or(|(place, _)| !lettered.contains(&place))
+        if let Some((index, _)) = columns.position_of("deadline").filter(|(index, _)| with_d_suffix.contains(index))
+            && columns.position_of("length").is_none_or(|(index, _)| !with_d_suffix.contains(&index))
         {
-            columns.set_position("deadline", Some((place, 1.0)));
+            columns.set_position("deadline", Some((index, 1.0)));
         }
+        // `symbols[0]` is the length and `symbols[1]` the period. Single letters count only in a periodic task set.
         if !columns.has("length") && symbols[0].is_some() && (symbols[1].is_some() || columns.has("period")) {
-            for ((column, _), place) in SYMBOLS.into_iter().zip(symbols) {
-                columns.set_unless_mapped(column, columns.position_of(column).or(place));
+            for ((column, _), position) in SYMBOLS.into_iter().zip(symbols) {
+                columns.set_unless_mapped(column, columns.position_of(column).or(position));
             }
         }
         columns.apply_fallbacks();
         columns
     }
 
-    /// The columns that the user names.
+    /// Locates the columns that the user has mapped.
     fn mapped(row: &StringRecord, map: &ColumnMap) -> Self {
         let mut columns = Self { width: row.len(), ..Self::default() };
         for (column, heading) in map.entries() {
-            let place = heading.and_then(|heading| find(heading, row));
+            let position = heading.and_then(|heading| find(heading, row));
             let unit =
-                heading.zip(place).and_then(|(heading, index)| columns.mapped_unit(column, heading, &row[index]));
-            columns.is_incomplete |= heading.is_some() && place.is_none();
+                heading.zip(position).and_then(|(heading, index)| columns.mapped_unit(column, heading, &row[index]));
+            columns.is_incomplete |= heading.is_some() && position.is_none();
             columns.is_mapped[column] = true;
-            columns.positions[column] = place.map(|place| (place, unit.unwrap_or(1.0)));
-            columns.with_unit.extend(unit.and(place));
+            columns.positions[column] = position.map(|index| (index, unit.unwrap_or(1.0)));
+            columns.with_unit.extend(unit.and(position));
         }
         columns
     }
@@ -235,7 +240,7 @@ impl Columns {
         });
     }
 
-    /// Lets columns stand in for those that are missing, and forgets those that others make needless.
+    /// Fills missing columns from their fallbacks, and drops redundant columns.
     fn apply_fallbacks(&mut self) {
         for (column, others) in [("length", &["start", "end"][..]), ("deadline", &["due"]), ("arrival", &["phase"])] {
             if others.iter().all(|other| self.is_mapped(other) && self.has(other)) {
@@ -248,7 +253,7 @@ impl Columns {
         let arrival = ["arrival", "phase", "start", "time"].into_iter().find_map(|column| self.position_of(column));
         self.set_unless_mapped("arrival", arrival);
         self.set_position("time", None);
-        // Wall time is what a job asked for, or else what it took.
+        // Wall time is the requested time if the table also has a length, and otherwise the length.
         let column = if self.has_length() { "estimate" } else { "length" };
         self.set_unless_mapped(column, self.position_of(column).or(self.position_of("walltime")));
         self.set_position("walltime", None);
@@ -257,21 +262,21 @@ impl Columns {
         }
     }
 
-    /// Takes the units of a row such as `,s,ms`; false for a row that has anything else in a column of times.
+    /// Applies a row of units such as `,s,ms`. Returns `false` if the row has no units, or has a number in a known column.
     pub fn take_units(&mut self, row: &StringRecord) -> bool {
-        let mut places = self.positions;
+        let mut positions = self.positions;
         let mut with_unit = Vec::new();
         let word_at =
             |index: usize| row.get(index).unwrap_or_default().trim_matches(['(', ')', '[', ']']).to_lowercase();
-        for (column, known) in places.iter_mut().enumerate() {
-            let Some((place, each)) = known else { continue };
-            let word = word_at(*place);
+        for (column, position) in positions.iter_mut().enumerate() {
+            let Some((index, column_unit)) = position else { continue };
+            let word = word_at(*index);
             match unit_of(column, &word) {
                 Some(unit) => {
-                    *each = unit;
-                    with_unit.push(*place);
+                    *column_unit = unit;
+                    with_unit.push(*index);
                 }
-                None if word.contains(|letter: char| letter.is_ascii_digit()) => return false,
+                None if word.contains(|ch: char| ch.is_ascii_digit()) => return false,
                 None => {}
             }
         }
@@ -281,22 +286,22 @@ impl Columns {
                 with_unit.push(burst.index);
             }
         }
-        self.positions = places;
+        self.positions = positions;
         self.with_unit.extend(&with_unit);
         !with_unit.is_empty()
     }
 
-    /// Says where a column stands and what one of its numbers is, or that there is none.
-    pub fn set_position(&mut self, column: &str, place: Option<(usize, f64)>) {
-        if let Some(known) = index_of(column) {
-            self.positions[known] = place;
+    /// Sets the cell index and unit of `column`, or removes the column if `position` is `None`.
+    pub fn set_position(&mut self, column: &str, position: Option<(usize, f64)>) {
+        if let Some(index) = index_of(column) {
+            self.positions[index] = position;
         }
     }
 
-    /// The same, unless the user has said.
-    pub fn set_unless_mapped(&mut self, column: &str, place: Option<(usize, f64)>) {
+    /// Calls `set_position`, unless the user has mapped `column`.
+    pub fn set_unless_mapped(&mut self, column: &str, position: Option<(usize, f64)>) {
         if !self.is_mapped(column) {
-            self.set_position(column, place);
+            self.set_position(column, position);
         }
     }
 
@@ -304,17 +309,17 @@ impl Columns {
         index_of(column).is_some_and(|index| self.is_mapped[index])
     }
 
-    /// True when the header, or a row of units, names a unit for the column at `place`.
-    pub fn has_unit(&self, place: usize) -> bool {
-        self.with_unit.contains(&place)
+    /// Returns whether the header or a row of units gives a unit for the cell at `index`.
+    pub fn has_unit(&self, index: usize) -> bool {
+        self.with_unit.contains(&index)
     }
 
-    /// True when rows tell how long a task runs, if only by its start and its end.
+    /// Returns whether the rows give each task's length, directly or as a start and an end.
     pub fn has_length(&self) -> bool {
         self.has("length") || self.has("start") && self.has("end") && !self.is_transposed
     }
 
-    /// The place of a column in a row, and what one of its numbers is in seconds or megabytes.
+    /// Returns the cell index of `column` and its unit in seconds or megabytes.
     pub fn position_of(&self, column: &str) -> Option<(usize, f64)> {
         self.positions[index_of(column)?]
     }
@@ -323,20 +328,20 @@ impl Columns {
         self.position_of(column).is_some()
     }
 
-    /// Column `place` of a table without names for its tasks is what they are called.
-    pub fn set_name_column(&mut self, place: usize) {
-        self.positions[3] = Some((place, 1.0));
-        self.width = self.width.max(place + 1);
+    /// Takes task names from the cell at `index`, for a table without a name column.
+    pub fn set_name_column(&mut self, index: usize) {
+        self.positions[ID_COLUMN] = Some((index, 1.0));
+        self.width = self.width.max(index + 1);
     }
 
-    /// True when the column at `place` is read.
-    pub fn reads_column(&self, place: usize) -> bool {
-        self.positions.iter().flatten().any(|(index, _)| *index == place)
-            || self.bursts.iter().any(|burst| burst.index == place)
+    /// Returns whether the cell at `index` belongs to a recognised column.
+    pub fn reads_column(&self, index: usize) -> bool {
+        self.positions.iter().flatten().any(|(position, _)| *position == index)
+            || self.bursts.iter().any(|burst| burst.index == index)
     }
 }
 
-/// The place of a heading that the user names: as it is written, or else in any spelling and without its unit.
+/// Returns the index of a user-supplied `heading` in `header`. Tries an exact match, then ignores spelling, and finally the unit too.
 pub(super) fn find(heading: &str, header: &StringRecord) -> Option<usize> {
     let wanted = Heading::of(heading);
     let loosely = |needs_same_unit: bool| {
@@ -350,17 +355,17 @@ pub(super) fn find(heading: &str, header: &StringRecord) -> Option<usize> {
         .or_else(|| loosely(false))
 }
 
-/// What a note says of a column that is not read.
+/// Returns the note for an unused column with the heading `cell`.
 pub(super) fn unused_note(cell: &str) -> String {
     let result = if Heading::of(cell).is_result() { ": the run computes it" } else { "" };
     format!("the column {:?} is not used{result}", short(cell))
 }
 
-/// `(did you mean ...?)` when one of these heads is a slip away from a name of `column`.
+/// Returns a `(did you mean ...?)` hint if an unknown heading looks like a misspelt name of `column`.
 pub(super) fn did_you_mean(column: &str, header: &StringRecord) -> Option<String> {
-    let (_, names) = KNOWN_COLUMNS.iter().find(|(known, _)| *known == column)?;
-    // Short names are a slip away from anything.
-    let long: Vec<_> = names.iter().copied().filter(|name| name.chars().count() > 4).collect();
-    let unknown = header.iter().map(Heading::of).filter(|head| head.known_column().is_none());
-    unknown.map(|head| switchyard_base::hint::hint(&head.word, &long)).find(|hint| !hint.is_empty())
+    let (_, names) = KNOWN_COLUMNS.iter().find(|(name, _)| *name == column)?;
+    // Short names are within one typo of almost anything.
+    let long_names: Vec<_> = names.iter().copied().filter(|name| name.chars().count() > 4).collect();
+    let unknown = header.iter().map(Heading::of).filter(|heading| heading.known_column().is_none());
+    unknown.map(|heading| switchyard_base::hint::hint(&heading.word, &long_names)).find(|hint| !hint.is_empty())
 }

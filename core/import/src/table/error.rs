@@ -1,12 +1,12 @@
-//! The error of a table.
+//! The error type for reading tables.
 
 use switchyard_scenario::ScenarioError;
 
-/// What is wrong with a table, and whether naming a heading would help.
+/// An error in a table, with the column that the user could map to fix it.
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 pub struct TableError {
-    /// The message, at its place.
+    /// The error message and its position.
     pub error: ScenarioError,
     /// The column for which no heading was found.
     pub unmatched_column: Option<&'static str>,

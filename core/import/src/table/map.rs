@@ -1,4 +1,4 @@
-//! The user's word on which heading is which column. It goes before every name that is known.
+//! A user-defined mapping from columns to headings, which overrides automatic detection.
 
 use super::columns::{Heading, column_by_name};
 use super::names::KNOWN_COLUMNS;
@@ -6,42 +6,42 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use switchyard_base::hint::{hint, short};
 
-/// Columns that only stand in for others.
+/// Columns that are only fallbacks for others, and cannot be mapped.
 const FALLBACK_COLUMNS: [&str; 2] = ["time", "walltime"];
 
-/// Headings of a table, by the columns that they are.
+/// A mapping from known columns to the headings of a table.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ColumnMap {
-    /// By the index in [`KNOWN_COLUMNS`].
+    /// The headings, keyed by the column's index in [`KNOWN_COLUMNS`].
     headings: BTreeMap<usize, String>,
 }
 
 impl ColumnMap {
-    /// Says under which heading a column stands; with an empty heading, that the table has no such column.
+    /// Maps `column` to `heading`. An empty heading declares that the table has no such column.
     ///
     /// # Errors
-    /// There is no such column, by any of its names.
+    /// Returns an error if `column` is not a name of a column that can be mapped.
     pub fn set(&mut self, column: &str, heading: &str) -> Result<(), String> {
         let Some((index, _)) = column_by_name(&Heading::of(column).word)
             .filter(|(index, _)| !FALLBACK_COLUMNS.contains(&KNOWN_COLUMNS[*index].0))
         else {
-            let known = KNOWN_COLUMNS.iter().map(|(known, _)| *known).filter(|known| !FALLBACK_COLUMNS.contains(known));
-            let known: Vec<_> = ["work"].into_iter().chain(known).collect();
-            let hint = hint(column, &known);
-            return Err(format!("there is no column {:?}: expected one of {}{hint}", short(column), known.join(", ")));
+            let names = KNOWN_COLUMNS.iter().map(|(name, _)| *name).filter(|name| !FALLBACK_COLUMNS.contains(name));
+let names: Vec<_> = ["work"].into_iter().chain(names).collect();
+let hint = hint(column, &names);
+            return Err(format!("there is no column {:?}: expected one of {}{hint}", short(column), names.join(", ")));
         };
         self.headings.insert(index, heading.trim().to_owned());
         Ok(())
     }
 
-    /// True when every column goes by its known names.
+    /// Returns whether no column is mapped.
     pub fn is_empty(&self) -> bool {
         self.headings.is_empty()
     }
 
-    /// Each column's index in [`KNOWN_COLUMNS`], and its heading if it has one.
+    /// Returns each mapped column's index in [`KNOWN_COLUMNS`], and its heading if it has one.
     pub(super) fn entries(&self) -> impl Iterator<Item = (usize, Option<&str>)> {
-        self.headings.iter().map(|(index, heading)| (*index, Some(heading.as_str()).filter(|it| !it.is_empty())))
+        self.headings.iter().map(|(index, heading)| (*index, Some(heading.as_str()).filter(|text| !text.is_empty())))
     }
 }

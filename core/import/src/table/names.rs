@@ -1,6 +1,6 @@
 //! Column names as courses, simulators, papers and schedulers write them.
 
-/// A column that is read, and its names without anything between their words: the surest first.
+/// The recognised columns, each with its headings (without word separators), from most to least certain.
 pub(super) const KNOWN_COLUMNS: [(&str, &[&str]); 27] = [
     (
         "arrival",
@@ -198,8 +198,7 @@ pub(super) const KNOWN_COLUMNS: [(&str, &[&str]); 27] = [
     ("nodes", &["nnodes", "allocnodes", "nodes", "numnodes", "nodecount", "reqnodes", "ntasks", "width", "slots"]),
 ];
 
-/// Less sure than any name in [`KNOWN_COLUMNS`], and never proposed for a misspelt one: Chinese, Spanish, Portuguese, French and German,
-/// as [`fold_letter`] spells them, and abbreviations.
+/// Further headings: abbreviations, and Chinese, Spanish, Portuguese, French and German names as normalised by [`fold_letter`]. They rank below all names in [`KNOWN_COLUMNS`], and are never suggested as spelling corrections.
 #[rustfmt::skip]
 pub(super) const FOREIGN_NAMES: [(&str, &[&str]); 11] = [
     ("arrival", &[
@@ -227,41 +226,64 @@ pub(super) const FOREIGN_NAMES: [(&str, &[&str]); 11] = [
     ("end", &["完成", "结束", "fin", "finalizacion", "fim", "termino", "ende", "endzeit"]),
 ];
 
-/// A small letter without its accent, and a traditional character of these names in its simplified form.
-pub(super) fn fold_letter(letter: char) -> char {
+/// Removes the accent from a lower-case letter, or simplifies a traditional Chinese character that occurs in headings.
+pub(super) fn fold_letter(ch: char) -> char {
     const FOLD_FROM: &str = "áàâãäçéèêíîñóôõöúûü達時間執運務優權級進業稱號緒隊處計發長開結週編數順";
     const FOLD_TO: &str = "aaaaaceeeiinoooouuu达时间执运务优权级进业称号绪队处计发长开结周编数顺";
-    let mut pairs = FOLD_FROM.chars().zip(FOLD_TO.chars()).take_while(|_| !letter.is_ascii());
-    pairs.find(|(from, _)| *from == letter).map_or(letter, |(_, to)| to)
+    let mut pairs = FOLD_FROM.chars().zip(FOLD_TO.chars()).take_while(|_| !ch.is_ascii());
+    pairs.find(|(from, _)| *from == ch).map_or(ch, |(_, to)| to)
 }
 
-/// What may stand before or behind a name, and the columns whose names it goes with: `Time of Arrival`, `submitted_at`.
+/// Prefixes and suffixes that the headings of `columns` may have.
+pub(super) struct Affixes {
+    pub prefixes: &'static [&'static str],
+    pub suffixes: &'static [&'static str],
+    pub columns: &'static [&'static str],
+}
+
+/// The affixes that are removed to recognise headings such as `Time of Arrival` or `submitted_at`.
 #[rustfmt::skip]
-pub(super) const AFFIXES: [[&[&str]; 3]; 6] = [
-    [&["timeof", "lengthof"], &["time", "required", "needed"], &["length"]],
-    [
-        &["timeof", "dateof"],
-        &["time", "timestamp", "date", "datetime", "at", "ts", "epoch", "unix"],
-        &["arrival", "start", "end", "deadline", "due"],
-    ],
-    [&["numberof", "noof", "numof", "of"], &["used", "required"], &["cpu", "nodes"]],
-    [&["进程", "作业", "任务"], &["时间", "时刻", "时间点"], &["arrival", "start", "end", "deadline"]],
-    [&["进程", "作业", "任务", "估计", "预计", "需要", "所需", "要求", "总", "cpu"], &["时间", "时长", "长度"], &["length"]],
-    [
-        &[
-            "tiempode", "tiempo", "instantede", "horade", "duracionde", "tempode", "tempo", "tempsde", "tempsd", "dureed",
-            "datede", "dated", "instantd", "heured",
+pub(super) const AFFIXES: [Affixes; 6] = [
+    Affixes {
+        prefixes: &["timeof", "lengthof"],
+        suffixes: &["time", "required", "needed"],
+        columns: &["length"],
+    },
+    Affixes {
+        prefixes: &["timeof", "dateof"],
+        suffixes: &["time", "timestamp", "date", "datetime", "at", "ts", "epoch", "unix"],
+        columns: &["arrival", "start", "end", "deadline", "due"],
+    },
+    Affixes {
+        prefixes: &["numberof", "noof", "numof", "of"],
+        suffixes: &["used", "required"],
+        columns: &["cpu", "nodes"],
+    },
+    Affixes {
+        prefixes: &["进程", "作业", "任务"],
+        suffixes: &["时间", "时刻", "时间点"],
+        columns: &["arrival", "start", "end", "deadline"],
+    },
+    Affixes {
+        prefixes: &["进程", "作业", "任务", "估计", "预计", "需要", "所需", "要求", "总", "cpu"],
+        suffixes: &["时间", "时长", "长度"],
+        columns: &["length"],
+    },
+    Affixes {
+        prefixes: &[
+            "tiempode", "tiempo", "instantede", "horade", "duracionde", "tempode", "tempo",
+            "tempsde", "tempsd", "dureed", "datede", "dated", "instantd", "heured",
         ],
-        &[],
-        &["arrival", "length", "start", "end"],
-    ],
+        suffixes: &[],
+        columns: &["arrival", "length", "start", "end"],
+    },
 ];
 
 /// The letters by which papers on real-time scheduling name the columns of a task set.
 pub(super) const SYMBOLS: [(&str, &[&str]); 4] =
     [("length", &["c", "e"]), ("period", &["t", "p"]), ("deadline", &["d"]), ("phase", &["o", "φ"])];
 
-/// What a run computes, and tables of solved exercises have too.
+/// Headings of results that the simulation computes itself. They appear in tables of solved exercises.
 pub(super) const RESULTS: [&str; 50] = [
     "waiting",
     "waitingtime",

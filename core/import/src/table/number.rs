@@ -1,24 +1,23 @@
 //! Numbers as people and spreadsheets write them: `2.5`, `2,5`, `1,234.5`, `1.234,5`, `1 234`, and times with units.
 //!
-//! What a lone comma or point before three digits means depends on who wrote the table, so it is told by its other
-//! numbers and by what separates its columns; where neither tells, the cell is refused rather than guessed.
+//! A single comma or point before three digits is ambiguous. Its meaning is inferred from the table's other numbers and its column separator. If neither decides it, the cell is rejected rather than guessed.
 
 use super::calendar::{self, DAY, Date, DateOrder, HOUR};
 use std::borrow::Cow;
 use switchyard_base::clock::{self, Duration};
 
-/// What a sign between digits means in one table.
+/// The meaning of a comma or point between digits in one table.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum SeparatorRole {
-    /// Between a number and its fraction.
+    /// The decimal separator.
     Fraction,
-    /// Between thousands.
+    /// The thousands separator.
     Thousands,
-    /// The table does not tell.
+    /// The meaning cannot be inferred from the table.
     Unclear,
 }
 
-/// How a table writes its numbers.
+/// The number and date conventions of a table.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct NumberFormat {
     pub comma: SeparatorRole,
@@ -27,98 +26,93 @@ pub(super) struct NumberFormat {
 }
 
 impl NumberFormat {
-    /// Before any cell was seen.
+    /// The initial format, before any cell has been examined.
     pub const UNCLEAR: Self =
         Self { comma: SeparatorRole::Unclear, point: SeparatorRole::Unclear, date_order: DateOrder::Unclear };
-    /// In a table whose columns commas separate: its programs write points before fractions.
+    /// The format with a decimal point, which is assumed for comma-separated tables.
     pub const ENGLISH: Self = Self { comma: SeparatorRole::Thousands, point: SeparatorRole::Fraction, ..Self::UNCLEAR };
 
-    /// Learns from a cell that can be read in one way only, such as `2,5`.
+    /// Updates the format from an unambiguous cell, such as `2,5`.
     pub fn learn(&mut self, cell: &str) {
-        let digits = cell.trim_end_matches(|letter: char| letter.is_alphabetic() || letter == ' ');
-        let mut signs = digits.matches([',', '.']);
-        if let (Some(sign), None) = (signs.next(), signs.next())
+        let digits = cell.trim_end_matches(|ch: char| ch.is_alphabetic() || ch == ' ');
+        let mut separators = digits.matches([',', '.']);
+        if let (Some(separator), None) = (separators.next(), separators.next())
             && digits.bytes().all(|byte| byte.is_ascii_digit() || b",.".contains(&byte))
-            && !is_grouped_by(digits, sign)
+            && !is_grouped_by(digits, separator)
         {
-            *(if sign == "," { &mut self.comma } else { &mut self.point }) = SeparatorRole::Fraction;
+            *(if separator == "," { &mut self.comma } else { &mut self.point }) = SeparatorRole::Fraction;
         }
     }
 
-    /// What the signs mean once all cells were seen: where one is before fractions, the other is between thousands.
+    /// Returns the final format after all cells were examined. If one character is the decimal separator, the other separates thousands.
     pub fn settled(self) -> Self {
         match (self.comma, self.point) {
             (SeparatorRole::Fraction, SeparatorRole::Unclear) => Self { point: SeparatorRole::Thousands, ..self },
             (SeparatorRole::Unclear, SeparatorRole::Fraction) => Self { comma: SeparatorRole::Thousands, ..self },
-            // `1.234` is what it is to programs.
+            // Default to a decimal point, as in programming languages.
             (SeparatorRole::Unclear, SeparatorRole::Unclear) => Self { point: SeparatorRole::Fraction, ..self },
             _ => self,
         }
     }
 
-    /// The number in the spelling of programs.
+    /// Rewrites a number with a decimal point and without thousands separators.
     fn normalise<'t>(&self, text: &'t str) -> Result<Cow<'t, str>, NumberError> {
         let Some(last) = text.rfind([',', '.']) else { return Ok(Cow::Borrowed(text)) };
-        let (sign, other, meaning) = match &text[last..=last] {
+        let (separator, other, meaning) = match &text[last..=last] {
             "," => (",", ".", self.comma),
             _ => (".", ",", self.point),
         };
-        let has_fraction = match text.matches(sign).count() {
-            1 if text.contains(other) || !is_grouped_by(text, sign) => true,
+        let has_fraction = match text.matches(separator).count() {
+            1 if text.contains(other) || !is_grouped_by(text, separator) => true,
             1 if meaning == SeparatorRole::Unclear => return Err(NumberError::Ambiguous),
             1 => meaning == SeparatorRole::Fraction,
             _ => false,
         };
-        let (whole, thousands) = if has_fraction { (&text[..last], other) } else { (text, sign) };
-        match whole.contains(thousands) {
-            true if !is_grouped_by(whole, thousands) => Err(NumberError::NoNumber),
-            false if sign == "." => Ok(Cow::Borrowed(text)),
-            _ => Ok(Cow::Owned(text.replace(thousands, "").replace(',', "."))),
-        }
+        let (integer_part, thousands) = if has_fraction { (&text[..last], other) } else { (text, separator) };
+        let has_thousands = integer_part.contains(thousands);
+if has_thousands && !is_grouped_by(integer_part, thousands) {
+    Err(NumberError::NoNumber)
+} else if !has_thousands && separator == "." {
+    Ok(Cow::Borrowed(text))
+} else {
+    Ok(Cow::Owned(text.replace(thousands, "").replace(',', ".")))
+}
     }
 
-    /// Reads a number; `Err` says what was expected instead.
+    /// Parses a number without a unit.
     pub fn parse_number(&self, cell: &str) -> Result<f64, NumberError> {
         let cell = &*to_half_width(cell);
-        let grouping = |letter: char| matches!(letter, ' ' | '\'' | '’' | '\u{a0}' | '\u{202f}' | '\u{2009}');
-        let joined: Cow<str> = match cell.contains(grouping) {
-            true if cell
-                .split(grouping)
-                .skip(1)
-                .all(|group| group.bytes().take_while(u8::is_ascii_digit).count() == 3) =>
-            {
-                Cow::Owned(cell.replace(grouping, ""))
-            }
-            _ => Cow::Borrowed(cell),
-        };
-        let plain = self.normalise(&joined)?;
+        let grouping = |ch: char| matches!(ch, ' ' | '\'' | '’' | '\u{a0}' | '\u{202f}' | '\u{2009}');
+        let is_grouped = cell.contains(grouping)
+    && cell.split(grouping).skip(1).all(|group| group.bytes().take_while(u8::is_ascii_digit).count() == 3);
+let joined: Cow<str> = if is_grouped { Cow::Owned(cell.replace(grouping, "")) } else { Cow::Borrowed(cell) };
+        let normalised = self.normalise(&joined)?;
         let number =
-            plain.bytes().all(|byte| byte.is_ascii_digit() || b".eE+-".contains(&byte)).then(|| plain.parse().ok());
+            normalised.bytes().all(|byte| byte.is_ascii_digit() || b".eE+-".contains(&byte)).then(|| normalised.parse().ok());
         number.flatten().ok_or(NumberError::NoNumber)
     }
 
-    /// Reads a number with or without a unit, in what `unit` counts; a bare one is `own` of that.
-    pub fn parse_amount(&self, cell: &str, own: f64, unit: fn(&str) -> Option<f64>) -> Result<f64, NumberError> {
-        self.parse_with_unit(cell, unit).map(|(number, each)| number * each.unwrap_or(own))
+    /// Parses a number with an optional unit, and multiplies it by the unit's size as given by `unit`, or else by `default_unit`.
+    pub fn parse_amount(&self, cell: &str, default_unit: f64, unit: fn(&str) -> Option<f64>) -> Result<f64, NumberError> {
+        self.parse_with_unit(cell, unit).map(|(number, unit_size)| number * unit_size.unwrap_or(default_unit))
     }
 
-    /// A number, and the size of its unit if it has one.
+    /// Parses a number, and the size of its unit if it has one.
     fn parse_with_unit(&self, cell: &str, unit: fn(&str) -> Option<f64>) -> Result<(f64, Option<f64>), NumberError> {
-        let is_unit = |(at, letter): (usize, char)| {
-            let exponent = matches!(letter, 'e' | 'E')
-                && cell[at + 1..].starts_with(|next: char| next.is_ascii_digit() || next == '-' || next == '+');
-            letter.is_alphabetic() && !exponent
+        let is_unit = |(offset, ch): (usize, char)| {
+            let exponent = matches!(ch, 'e' | 'E')
+                && cell[offset + 1..].starts_with(|next: char| next.is_ascii_digit() || next == '-' || next == '+');
+            ch.is_alphabetic() && !exponent
         };
-        let end = cell.char_indices().find(|letter| is_unit(*letter)).map_or(cell.len(), |(at, _)| at);
-        let each = match &cell[end..] {
+        let end = cell.char_indices().find(|ch| is_unit(*ch)).map_or(cell.len(), |(offset, _)| offset);
+        let unit_size = match &cell[end..] {
             "" => None,
             word => Some(unit(&word.to_lowercase()).ok_or(NumberError::NoNumber)?),
         };
-        Ok((self.parse_number(cell[..end].trim_end())?, each))
+        Ok((self.parse_number(cell[..end].trim_end())?, unit_size))
     }
 
-    /// Reads a number of processors or nodes: `1K` of Slurm is 1024, `500m` of Kubernetes is half of one, and of a range
-    /// `2-4` the least counts.
+    /// Parses a number of processors or nodes. Slurm's `1K` is 1024, Kubernetes' `500m` is 0.5, and a range such as `2-4` yields its minimum.
     pub fn parse_count(&self, cell: &str) -> Result<f64, NumberError> {
         let unit = |word: &str| match word.trim_end_matches('s') {
             "k" => Some(1_024.0),
@@ -126,26 +120,25 @@ impl NumberFormat {
             "cpu" | "core" | "node" => Some(1.0),
             _ => None,
         };
-        let is_whole = |part: &str| part.parse::<u32>().is_ok();
-        let range = cell.split_once('-').filter(|(least, most)| is_whole(least) && is_whole(most));
-        self.parse_amount(range.map_or(cell, |(least, _)| least), 1.0, unit)
+        let is_integer = |part: &str| part.parse::<u32>().is_ok();
+        let range = cell.split_once('-').filter(|(min, max)| is_integer(min) && is_integer(max));
+        self.parse_amount(range.map_or(cell, |(min, _)| min), 1.0, unit)
     }
 
-    /// Reads a length of time whose bare numbers are so many `seconds` each, a clock, or a date as the time since 1970. A
-    /// clock of two numbers begins with one that counts `first` seconds.
-    pub fn parse_time(&self, cell: &str, seconds: f64, first: f64) -> Result<Duration, NumberError> {
+    /// Parses a duration, a clock time, or a date (as the time since 1970). `default_unit` is the unit of a bare number, and `leading_unit` that of the first number in a time such as `1:30`, both in seconds.
+    pub fn parse_time(&self, cell: &str, default_unit: f64, leading_unit: f64) -> Result<Duration, NumberError> {
         let cell = &*to_half_width(cell);
-        let read = match (calendar::parse_clock(cell, first), Date::read(cell)) {
+        let total_seconds = match (calendar::parse_clock(cell, leading_unit), Date::read(cell)) {
             (Some(clock), _) => clock,
             (None, Some(date)) => date.unix_seconds(self.date_order).ok_or(NumberError::AmbiguousDate)?,
-            (None, None) => self.parse_amount(cell, seconds, time_unit).or_else(|why| {
-                clock::sum_of_terms(cell, seconds, &|term| self.parse_with_unit(term, time_unit).ok()).ok_or(why)
+            (None, None) => self.parse_amount(cell, default_unit, time_unit).or_else(|error| {
+                clock::sum_of_terms(cell, default_unit, &|term| self.parse_with_unit(term, time_unit).ok()).ok_or(error)
             })?,
         };
-        Duration::from_secs_f64(read).ok_or(if read > 0.0 { NumberError::TooLong } else { NumberError::NoNumber })
+        Duration::from_secs_f64(total_seconds).ok_or(if total_seconds > 0.0 { NumberError::TooLong } else { NumberError::NoNumber })
     }
 
-    /// True for what is meant as a time, even if it is too long or an ambiguous date.
+    /// Returns whether `cell` is written as a time, even if it is too large or an ambiguous date.
     pub fn is_time(&self, cell: &str) -> bool {
         !matches!(self.parse_time(cell, 1.0, HOUR), Err(NumberError::NoNumber | NumberError::Ambiguous))
     }
@@ -154,7 +147,7 @@ impl NumberFormat {
 /// Megabytes in a byte.
 pub(super) const MB_PER_BYTE: f64 = 1.0 / 1_048_576.0;
 
-/// Megabytes in one of a unit, by its name in small letters.
+/// Returns the size in megabytes of the unit with the lower-case name `word`.
 pub(super) fn size_unit(word: &str) -> Option<f64> {
     Some(match word.trim_end_matches('b').trim_end_matches('i') {
         _ if ["b", "byte", "bytes"].contains(&word) => MB_PER_BYTE,
@@ -166,22 +159,22 @@ pub(super) fn size_unit(word: &str) -> Option<f64> {
     })
 }
 
-/// Digits and signs in their usual width: Chinese and Japanese keyboards have wide ones too.
+/// Converts the full-width digits and punctuation of Chinese and Japanese keyboards to ASCII.
 fn to_half_width(text: &str) -> Cow<'_, str> {
-    const WIDE: std::ops::RangeInclusive<char> = '！'..='～';
-    let usual = |letter: char| {
-        if WIDE.contains(&letter) { char::from_u32(u32::from(letter) - 0xfee0).unwrap_or(letter) } else { letter }
+    /*>>FULL_WIDTH*/ const WIDE: std::ops::RangeInclusive<char> = '！'..='～';
+    let to_ascii = |ch: char| {
+        if WIDE.contains(&ch) { char::from_u32(u32::from(ch) - 0xfee0).unwrap_or(ch) } else { ch }
     };
-    if text.contains(|letter| WIDE.contains(&letter)) {
-        Cow::Owned(text.chars().map(usual).collect())
+    if text.contains(|ch| WIDE.contains(&ch)) {
+        Cow::Owned(text.chars().map(to_ascii).collect())
     } else {
         Cow::Borrowed(text)
     }
 }
 
-/// True when `sign` stands before groups of three digits only, as in `1,234`.
-fn is_grouped_by(text: &str, sign: &str) -> bool {
-    let mut groups = text.trim_start_matches(['+', '-']).split(sign);
+/// Returns whether `separator` is followed only by groups of three digits, as in `1,234`.
+fn is_grouped_by(text: &str, separator: &str) -> bool {
+    let mut groups = text.trim_start_matches(['+', '-']).split(separator);
     let first = groups.next().unwrap_or_default();
     (1..=3).contains(&first.len())
         && !first.starts_with('0')
@@ -189,19 +182,19 @@ fn is_grouped_by(text: &str, sign: &str) -> bool {
         && groups.all(|group| group.len() == 3 && group.bytes().all(|byte| byte.is_ascii_digit()))
 }
 
-/// Why a cell is no number.
+/// The reason why a cell cannot be parsed as a number.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum NumberError {
     NoNumber,
-    /// `1,234` where nothing tells what the comma is.
+    /// A number such as `1,234`, when the meaning of the comma is unknown.
     Ambiguous,
-    /// `03/01/2026` where nothing tells which is the day.
+    /// A date such as `03/01/2026`, when the order of day and month is unknown.
     AmbiguousDate,
-    /// A time beyond the longest of a run.
+    /// A time that exceeds the maximum simulated time.
     TooLong,
 }
 
-/// Seconds in one of a unit, by its name in small letters: those of every time, and what courses write.
+/// Returns the size in seconds of the unit with the lower-case name `word`. Accepts the standard time units and those common in courses.
 pub(super) fn time_unit(word: &str) -> Option<f64> {
     match word.trim_end_matches('.') {
         "unit" | "units" | "time units" | "tick" | "ticks" | "秒" | "seg" | "segundos" | "secondes" | "sekunden" => {
@@ -221,10 +214,10 @@ pub(super) fn time_unit(word: &str) -> Option<f64> {
 mod tests {
     use super::{HOUR, NumberError, NumberFormat};
 
-    fn learnt(cells: &[&str]) -> NumberFormat {
-        let mut numerals = NumberFormat::UNCLEAR;
-        cells.iter().for_each(|cell| numerals.learn(cell));
-        numerals.settled()
+    /*>>infer_format*/ fn learnt(cells: &[&str]) -> NumberFormat {
+        let mut format = NumberFormat::UNCLEAR;
+        cells.iter().for_each(|cell| format.learn(cell));
+        format.settled()
     }
 
     #[test]
@@ -240,11 +233,11 @@ mod tests {
     }
 
     #[test]
-    fn a_sign_before_three_digits_is_what_the_table_says() {
-        let two_ways = Err(NumberError::Ambiguous);
+    fn ambiguous_separator_is_inferred_from_other_cells() {
+        let ambiguous = Err(NumberError::Ambiguous);
         let cases: [(&[&str], &str, Result<f64, NumberError>); 14] = [
             (&[], "1.234", Ok(1.234)),
-            (&[], "1,234", two_ways),
+            (&[], "1,234", ambiguous),
             (&["2,5"], "1,234", Ok(1.234)),
             (&["2,5"], "1.234", Ok(1_234.0)),
             (&["2.5"], "1,234", Ok(1_234.0)),

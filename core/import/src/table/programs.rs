@@ -1,4 +1,4 @@
-//! The logs of programs other than Slurm, told by their headers.
+//! Recognises the logs of programs other than Slurm by their headers.
 //!
 //! | program | what is special |
 //! | --- | --- |
@@ -17,25 +17,25 @@ const JMETER_TIMES: [&str; 4] = ["elapsed", "latency", "connect", "idletime"];
 /// Columns that are typical of JMeter. Its settings can turn off any of them.
 const JMETER_MARKS: [&str; 5] = ["responsecode", "responsemessage", "threadname", "grpthreads", "allthreads"];
 
-/// True for one of these logs. Picks the columns and units that it means.
+/// Returns whether `header` belongs to a known program's log. If so, adjusts `columns` to that program's columns and units.
 pub(super) fn recognise(header: &StringRecord, columns: &mut Columns) -> bool {
     let words: Vec<String> = header.iter().map(|cell| Heading::of(cell).word).collect();
     let find = |name: &str| words.iter().position(|word| word == name);
     let has_all = |names: &[&str]| names.iter().all(|name| find(name).is_some());
-    // In a table of a course, `realtime` may be a flag.
-    let marks: [&[&str]; 6] =
+    // In a course exercise, `realtime` may be a flag, so require further Nextflow columns.
+    let nextflow_markers: [&[&str]; 6] =
         [&["hash"], &["nativeid"], &["%cpu"], &["peakrss"], &["status", "exit"], &["submit", "duration"]];
-    if let Some(realtime) = find("realtime").filter(|_| marks.into_iter().any(has_all)) {
+    if let Some(realtime) = find("realtime").filter(|_| nextflow_markers.into_iter().any(has_all)) {
         columns.set_unless_mapped("length", Some((realtime, 1.0)));
         if let Some(limit) = find("time") {
-            if columns.position_of("arrival").is_some_and(|(place, _)| place == limit) {
+            if columns.position_of("arrival").is_some_and(|(index, _)| index == limit) {
                 columns.set_unless_mapped("arrival", None);
             }
             columns.set_unless_mapped("estimate", Some((limit, 1.0)));
         }
         for (column, unit) in [("length", 1e-3), ("estimate", 1e-3), ("memory", MB_PER_BYTE), ("disk", MB_PER_BYTE)] {
-            let bare = columns.position_of(column).filter(|(place, _)| !columns.has_unit(*place));
-            columns.set_position(column, bare.map(|(place, _)| (place, unit)).or(columns.position_of(column)));
+            let without_unit = columns.position_of(column).filter(|(index, _)| !columns.has_unit(*index));
+            columns.set_position(column, without_unit.map(|(index, _)| (index, unit)).or(columns.position_of(column)));
         }
         return true;
     }

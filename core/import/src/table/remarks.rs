@@ -10,7 +10,7 @@ use csv::StringRecord;
 use switchyard_base::hint::short;
 use switchyard_scenario::TaskSpec;
 
-/// What may be so of a job in a log.
+/// A special condition of a logged job, which is counted and reported in a note.
 #[derive(Clone, Copy)]
 pub(super) enum Remark {
     Unstarted,
@@ -21,7 +21,7 @@ pub(super) enum Remark {
     Truncated,
 }
 
-/// What is said of the jobs with each [`Remark`].
+/// The note text for each [`Remark`], in the order of the variants.
 const REMARKS: [&str; 6] = [
     "left out: never started",
     "left out: unknown submit time or run time",
@@ -31,20 +31,20 @@ const REMARKS: [&str; 6] = [
     "had a truncated id, and may be a step: call sacct with -X or -P",
 ];
 
-/// How many rows tell the units.
+/// The number of rows sampled for the notes on units.
 const UNIT_SAMPLE: usize = 1_000;
-/// The most unused columns that get a note each, and that a note about more of them names.
+/// The maximum number of unused columns that get a note each. If there are more, one note lists this many.
 const UNUSED_MAX: usize = 5;
 
-/// The notes of a table, with each row that is passed over up to a number.
+/// The notes collected while reading a table. Only the first few skipped rows are listed individually.
 #[derive(Default)]
 pub(super) struct Notes {
-    all: Vec<String>,
+    /*>>messages*/ all: Vec<String>,
     skipped: usize,
-    /// Rows that are steps of jobs.
+    /// The number of rows that are Slurm job steps.
     pub step_rows: usize,
     remarks: [usize; REMARKS.len()],
-    /// The first clock of two numbers that is taken for hours and minutes.
+    /// The first two-part time, such as `1:30`, that was read as hours and minutes.
     ambiguous_clock: Option<String>,
     has_unnamed: bool,
     has_bare_lengths: bool,
@@ -67,7 +67,7 @@ impl Notes {
         self.remarks[remark as usize] += 1;
     }
 
-    /// How many jobs are left out.
+    /// Returns the number of omitted jobs.
     pub fn left_out_count(&self) -> usize {
         self.remarks[Remark::Unstarted as usize] + self.remarks[Remark::Unmeasured as usize]
     }
@@ -83,22 +83,22 @@ impl Notes {
         }
     }
 
-    /// Tells which columns are not read, and which stand for others.
+    /// Adds notes on unused columns, and on columns used as fallbacks for others.
     pub fn note_header(&mut self, sheet: &Sheet, survey: &Survey) {
         let Sheet { header, columns, .. } = sheet;
         self.all.extend_from_slice(&columns.notes);
-        let headings: Vec<_> = survey.unused_columns(sheet).map(|place| &header[place]).collect();
+        let headings: Vec<_> = survey.unused_columns(sheet).map(|index| &header[index]).collect();
         if headings.len() <= UNUSED_MAX {
             headings.into_iter().for_each(|heading| self.add(unused_note(heading)));
         } else {
             let first: Vec<_> = headings.iter().copied().take(UNUSED_MAX).map(short).collect();
             self.trailing_note = Some(format!("{} columns are not used: {}, ...", headings.len(), first.join(", ")));
         }
-        let head = |column: &str| columns.position_of(column).map(|(place, _)| short(&header[place]));
-        if let (None, Some(start), Some(end)) = (head("length"), head("start"), head("end")) {
+        let heading = |column: &str| columns.position_of(column).map(|(index, _)| short(&header[index]));
+        if let (None, Some(start), Some(end)) = (heading("length"), heading("start"), heading("end")) {
             self.add(format!("no column says how long tasks run: a length is the time from {start:?} to {end:?}"));
         }
-        if let (None, Some(nodes)) = (head("cpu"), head("nodes")) {
+        if let (None, Some(nodes)) = (heading("cpu"), heading("nodes")) {
             self.add(format!("no column says how many processors a task holds: it holds as many as {nodes:?} says"));
         }
         if let Some(slurm) = &survey.slurm {
@@ -114,23 +114,23 @@ impl Notes {
         if survey.is_log && columns.has("start") && columns.position_of("start") == columns.position_of("arrival") {
             self.add("no column says when jobs were submitted: each arrives when it started");
         }
-        if let Some(arrival) = head("arrival").filter(|_| survey.may_be_serial) {
+        if let Some(arrival) = heading("arrival").filter(|_| survey.may_be_serial) {
             self.add(format!(
                 "the arrivals in {arrival:?} are read as seconds: write (date) behind that name if they are a spreadsheet's dates"
             ));
         }
     }
 
-    /// Takes in a row that is a task.
+    /// Records the details of a task row that may need a note.
     pub fn note_row(&mut self, row: &Row, bursts: Option<&RowBursts>, header: &StringRecord) {
-        let is_unnamed = |(place, head): (usize, &str)| {
-            head.is_empty() && !row.columns.reads_column(place) && !row.record.get(place).unwrap_or("").is_empty()
+        let is_unnamed = |(index, heading): (usize, &str)| {
+            heading.is_empty() && !row.columns.reads_column(index) && !row.record.get(index).unwrap_or("").is_empty()
         };
         self.has_unnamed |= header.iter().enumerate().any(is_unnamed);
         if self.ambiguous_clock.is_none() && row.counts_hours() {
-            let bare =
-                |column| row.text(column).filter(|_| row.columns.position_of(column).is_some_and(|(_, it)| it == 1.0));
-            let mut cells = ["arrival", "length", "deadline", "estimate", "period"].into_iter().filter_map(bare);
+            let unitless_cell =
+                |column| row.text(column).filter(|_| row.columns.position_of(column).is_some_and(|(_, unit)| unit == 1.0));
+            let mut cells = ["arrival", "length", "deadline", "estimate", "period"].into_iter().filter_map(unitless_cell);
             self.ambiguous_clock = cells.find(|cell| calendar::is_two_part_clock(cell)).map(short);
         }
         if row.survey.epoch != Epoch::Run && row.survey.slurm.is_none() {
@@ -155,21 +155,21 @@ impl Notes {
         }
     }
 
-    /// Tells what is assumed of all tasks, and gives every note.
+    /// Adds the notes on assumptions about the whole table, and returns all notes.
     pub fn sentences(mut self, tasks: &[TaskSpec], sheet: &Sheet, epoch: Epoch) -> Vec<String> {
         if self.step_rows > 0 {
             self.add(format!("job steps left out, as a job includes its steps: {}", self.step_rows));
         }
-        let all = tasks.len() + self.left_out_count();
-        for (count, what) in self.remarks.into_iter().zip(REMARKS).filter(|(count, _)| *count > 0) {
-            self.add(format!("{count} of {all} jobs {what}"));
+        let total = tasks.len() + self.left_out_count();
+        for (count, description) in self.remarks.into_iter().zip(REMARKS).filter(|(count, _)| *count > 0) {
+            self.add(format!("{count} of {total} jobs {description}"));
         }
         self.note_times(sheet, epoch);
         self.all.extend(self.units.sentences(sheet));
-        // Books mean either; deadlines that no task could meet as instants are lengths of time.
-        let is_after_end = |task: &TaskSpec| task.deadline.is_some_and(|it| it.0 >= task.arrival.0 + task.work.0);
-        let is_plain = |(place, _): (usize, f64)| !sheet.header[place].to_lowercase().contains("rel");
-        if sheet.columns.position_of("deadline").is_some_and(is_plain)
+        // Textbooks use both relative and absolute deadlines. Warn only if every task could meet its deadline as an absolute time.
+        let is_after_end = |task: &TaskSpec| task.deadline.is_some_and(|deadline| deadline.0 >= task.arrival.0 + task.work.0);
+        let is_unqualified = |(index, _): (usize, f64)| !sheet.header[index].to_lowercase().contains("rel");
+        if sheet.columns.position_of("deadline").is_some_and(is_unqualified)
             && epoch == Epoch::Run
             && tasks.iter().all(is_after_end)
             && tasks.iter().any(|task| task.arrival.0 > 0)
@@ -186,9 +186,9 @@ impl Notes {
     }
 
     fn note_times(&mut self, sheet: &Sheet, epoch: Epoch) {
-        if let Some(pair) = self.ambiguous_clock.take() {
+        if let Some(clock) = self.ambiguous_clock.take() {
             self.add(format!(
-                "{pair:?} is read as hours and minutes: write (mm:ss) behind the column's name for minutes and seconds"
+                "{clock:?} is read as hours and minutes: write (mm:ss) behind the column's name for minutes and seconds"
             ));
         }
         match epoch {
@@ -198,14 +198,14 @@ impl Notes {
             Epoch::Midnight => self.add("arrivals are times of day: they count from the first one"),
             Epoch::Overnight => self.add("arrivals are times of day and pass midnight: they count from the first one"),
         }
-        // Beside clocks a bare length is often minutes, and beside milliseconds or days it is often those.
+        // A length without a unit is often in minutes if arrivals are clock times, or shares their unit if that is milliseconds or days.
         let is_in_doubt = !matches!(epoch, Epoch::Calendar | Epoch::Unix("s"));
-        if let Some((place, 1.0)) = sheet.columns.position_of("length").filter(|_| self.has_bare_lengths && is_in_doubt)
-            && !sheet.columns.has_unit(place)
+        if let Some((index, 1.0)) = sheet.columns.position_of("length").filter(|_| self.has_bare_lengths && is_in_doubt)
+            && !sheet.columns.has_unit(index)
         {
-            let head = short(&sheet.header[place]);
+            let heading = short(&sheet.header[index]);
             self.add(format!(
-                "the numbers of {head:?} are seconds: write another unit behind that name, such as (min) or (ms)"
+                "the numbers of {heading:?} are seconds: write another unit behind that name, such as (min) or (ms)"
             ));
         }
     }

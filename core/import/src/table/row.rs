@@ -1,4 +1,4 @@
-//! One row of a table: its cells as a task, or an error with its position.
+//! Converts one table row to a task, or to an error with its position.
 
 mod bursts;
 
@@ -15,12 +15,12 @@ use switchyard_scenario::{Io, ScenarioError, TaskSpec};
 
 pub(super) use bursts::RowBursts;
 
-/// The most processors, memory or disk of a task.
+/// The maximum amount of CPU, memory or disk for a task.
 pub(super) const AMOUNT_MAX: f64 = 4_000_000.0;
 const EXPECTED_TIME: &str = "a number of seconds from 0 up, or a time with a unit such as 250ms,";
 const EXPECTED_AMOUNT: &str = "a number from 0 to 4000000";
 
-/// What rows of figures about the others begin with.
+/// The labels of summary rows, such as totals and averages.
 const TOTALS: [&str; 16] = [
     "average",
     "averages",
@@ -48,23 +48,23 @@ pub(super) struct Row<'r> {
 }
 
 impl<'r> Row<'r> {
-    /// What stands in a column, when it is there and says something.
+    /// Returns the cell in `column`, if the column exists and the cell is not empty.
     pub fn text(&self, column: &str) -> Option<&'r str> {
         self.record.get(self.columns.position_of(column)?.0).filter(|cell| !is_empty(cell))
     }
 
-    /// The same for a column of numbers.
+    /// Returns the cell in a numeric `column`, unless it is empty or a placeholder for an unknown value.
     fn numeric_cell(&self, column: &str) -> Option<&'r str> {
         let is_unknown = |cell: &str| self.survey.is_log && cell.starts_with('-') && cell.parse() == Ok(-1.0);
         self.text(column).filter(|cell| !is_placeholder(cell) && !is_unknown(cell))
     }
 
-    /// A name on one line: a spreadsheet's cell may have several.
+    /// Returns the cell in `column` with line breaks and tabs replaced by spaces, since spreadsheet cells can span lines.
     fn single_line(&self, column: &str) -> Option<String> {
         self.text(column).map(|name| name.replace("\r\n", " ").replace(['\n', '\t'], " "))
     }
 
-    /// True for a row of a log that is about a job, whether that ran or not.
+    /// Returns whether the row is a log entry for a job, whether or not the job ran.
     pub fn is_logged(&self) -> bool {
         let has_id = || self.text("id").is_some_and(|id| id.starts_with(|first: char| first.is_ascii_digit()));
         let is_timed = || matches!(self.instant("arrival"), Ok(Some(_)));
@@ -76,8 +76,8 @@ impl<'r> Row<'r> {
         }
     }
 
-    /// Why a job of a log cannot be run. What is wrong with its cells is left for [`Self::task`] to tell.
-    pub fn why_left_out(&self) -> Option<Remark> {
+    /// Returns the reason why a logged job cannot be simulated, if any. Invalid cells are reported by [`Self::task`] instead.
+    /*>>skip_reason*/ pub fn why_left_out(&self) -> Option<Remark> {
         let length = self.length().ok()?;
         let is_unstarted = self.columns.has("start") && self.numeric_cell("start").is_none()
             || self.text("cpu") == Some("0")
@@ -89,28 +89,28 @@ impl<'r> Row<'r> {
         }
     }
 
-    /// True for a job that had not ended when the log was printed.
+    /// Returns whether the job had not ended when the log was printed.
     pub fn is_unfinished(&self) -> bool {
         self.numeric_cell("start").is_some() && self.columns.has("end") && self.numeric_cell("end").is_none()
             || self.survey.slurm.as_ref().is_some_and(|slurm| slurm.is_unfinished(self.record))
     }
 
-    /// True for comments, footnotes, and figures about the rows above.
+    /// Returns whether the row is a comment, footnote or summary rather than a task.
     pub fn is_no_task(&self, is_last: impl FnOnce() -> bool) -> bool {
-        let numerals = self.survey.number_format;
-        let is_time = |column| self.text(column).is_some_and(|cell| numerals.is_time(cell));
+        let format = self.survey.number_format;
+        let is_time = |column| self.text(column).is_some_and(|cell| format.is_time(cell));
         let length = if self.columns.has("length") { "length" } else { "end" };
         let needed = ["arrival", length].into_iter().filter(|column| self.columns.has(column));
-        let given = needed.clone().filter(|column| is_time(column)).count();
+        let present = needed.clone().filter(|column| is_time(column)).count();
         let needed = needed.count();
-        let says = |column| self.text(column).is_some();
-        let nothing = !says("arrival") && !says(length);
+        let has_cell = |column| self.text(column).is_some();
+        let lacks_times = !has_cell("arrival") && !has_cell(length);
         let first = self.record.iter().find(|cell| !cell.is_empty()).unwrap_or_default();
         let is_total = TOTALS.contains(&first.trim_end_matches(':').to_lowercase().as_str());
-        let is_text = !numerals.is_time(first);
-        let alone = self.record.iter().filter(|cell| !cell.is_empty()).count() == 1;
-        if given < needed {
-            is_comment(self.record) || is_text && (nothing || is_total || alone)
+        let is_text = !format.is_time(first);
+        let has_one_cell = self.record.iter().filter(|cell| !cell.is_empty()).count() == 1;
+        if present < needed {
+            is_comment(self.record) || is_text && (lacks_times || is_total || has_one_cell)
         } else {
             is_total && is_last()
         }
@@ -118,14 +118,14 @@ impl<'r> Row<'r> {
 
     fn error(&self, column: &str, message: String) -> ScenarioError {
         let line = self.record.position().map_or(0, |position| position.line() as u32);
-        let place = self.columns.position_of(column).map_or(1, |(place, _)| place as u32 + 1);
-        ScenarioError { line, column: place, path: column.to_owned(), message }
+        let index = self.columns.position_of(column).map_or(1, |(index, _)| index as u32 + 1);
+        ScenarioError { line, column: index, path: column.to_owned(), message }
     }
 
-    fn number_error(&self, column: &str, cell: &str, why: NumberError, expected: &str) -> ScenarioError {
+    fn number_error(&self, column: &str, cell: &str, cause: NumberError, expected: &str) -> ScenarioError {
         self.error(
             column,
-            match why {
+            match cause {
                 NumberError::NoNumber => format!("{:?} where {expected} was expected", short(cell)),
                 NumberError::TooLong => format!(
                     "{:?} is too large: a time is at most {} s, about 285 years. For a smaller unit, write it behind the \
@@ -137,34 +137,33 @@ impl<'r> Row<'r> {
                     format!("{:?} may begin with the day or with the month: write dates as 2026-01-31", short(cell))
                 }
                 NumberError::Ambiguous => {
-                    let whole = cell.replace(',', "");
-let plain = cell.replace(',', ".");
+                    let as_integer = cell.replace(',', "");
+let as_decimal = cell.replace(',', ".");
                     format!(
                         "{:?} may be {} or {}: write it without the comma",
                         short(cell),
-                        short(&whole),
-                        short(&plain)
+                        short(&as_integer),
+                        short(&as_decimal)
                     )
                 }
             },
         )
     }
 
-    /// The time in a column, whose bare numbers are so many seconds; a clock of two numbers begins with those of `first`.
-    fn parse_duration(&self, column: &str, first: f64) -> Result<Option<Duration>, ScenarioError> {
+    /// Parses the time in `column`, using the column's unit for bare numbers. `leading_unit` is the default unit, in seconds, of the first number in a time such as `1:30`.
+    fn parse_duration(&self, column: &str, leading_unit: f64) -> Result<Option<Duration>, ScenarioError> {
         let (Some(cell), Some((_, unit))) = (self.numeric_cell(column), self.columns.position_of(column)) else {
             return Ok(None);
         };
-        let first = if unit == 60.0 || unit == HOUR { unit } else { first };
+        let leading_unit = if unit == 60.0 || unit == HOUR { unit } else { leading_unit };
         self.survey
             .number_format
-            .parse_time(cell, unit, first)
+            .parse_time(cell, unit, leading_unit)
             .map(Some)
-            .map_err(|why| self.number_error(column, cell, why, EXPECTED_TIME))
+            .map_err(|cause| self.number_error(column, cell, cause, EXPECTED_TIME))
     }
 
-    /// True when a length such as `1:30` is hours and minutes, as the clock of its arrival is. Elsewhere it is a stopwatch's
-    /// minutes and seconds, and Slurm leaves out the hours of a short one.
+    /// Returns whether a length such as `1:30` means hours and minutes, which it does if the arrival is a clock time. Otherwise it means minutes and seconds, as it always does in Slurm, which omits the hours of short times.
     pub fn counts_hours(&self) -> bool {
         self.survey.slurm.is_none() && self.text("arrival").is_some_and(|cell| cell.contains(':'))
     }
@@ -173,18 +172,18 @@ let plain = cell.replace(',', ".");
         self.parse_duration(column, if self.counts_hours() { HOUR } else { 60.0 })
     }
 
-    /// A length of time of which 0 means that there is none.
+    /// Parses the duration in `column`, treating 0 as absent.
     fn positive_duration(&self, column: &str) -> Result<Option<Duration>, ScenarioError> {
         Ok(self.time(column)?.filter(|time| !time.is_zero()))
     }
 
-    /// An instant, counted from the table's epoch.
+    /// Parses the point in time in `column`, relative to the table's epoch.
     fn instant(&self, column: &str) -> Result<Option<Time>, ScenarioError> {
         let Some(time) = self.parse_duration(column, HOUR)? else { return Ok(None) };
         let seconds = time.as_secs_f64();
         let cell = self.text(column).unwrap_or_default();
         Ok(Some(Time(match self.survey.epoch {
-            // The number counts days, and its 6 decimals tell the second.
+            // The number counts days. Six decimals are enough to recover the second.
             Epoch::SpreadsheetDays => ((seconds * DAY + 0.5) as u64).saturating_mul(SECOND).min(LONGEST),
             Epoch::Overnight if seconds < DAY / 2.0 && calendar::parse_clock(cell, HOUR).is_some() => {
                 time.0 + DAY as u64 * SECOND
@@ -193,7 +192,7 @@ let plain = cell.replace(',', ".");
         })))
     }
 
-    /// The length that a column gives, or else the time from the start to the end.
+    /// Returns the value of the length column, or else the time from start to end.
     fn length(&self) -> Result<Option<Duration>, ScenarioError> {
         if let Some(length) = self.time("length")? {
             let is_shared = self.survey.slurm.as_ref().is_some_and(|slurm| slurm.has_cpu_time);
@@ -209,36 +208,36 @@ let plain = cell.replace(',', ".");
         }
     }
 
-    /// How long after its arrival a task is due.
+    /// Returns the task's deadline, relative to `arrival`.
     fn deadline(&self, arrival: Time) -> Result<Option<Duration>, ScenarioError> {
         match self.instant("due")? {
             Some(due) if due > arrival => Ok(Some(due.since(arrival))),
             Some(_) => {
-                let fault = self.error("due", "this deadline is not after the arrival of its task".to_owned());
-                Err(ScenarioError { path: "deadline".to_owned(), ..fault })
+                let error = self.error("due", "this deadline is not after the arrival of its task".to_owned());
+                Err(ScenarioError { path: "deadline".to_owned(), ..error })
             }
             None => self.time("deadline"),
         }
     }
 
-    /// What was read of a cell, when that is a number within `range`.
+    /// Returns the `parsed` number if it is within `range`, or else an error for the cell.
     fn check_range(
         &self,
         (column, cell): (&str, &str),
-        read: Result<f64, NumberError>,
+        parsed: Result<f64, NumberError>,
         range: std::ops::RangeInclusive<f64>,
-        what: &str,
+        expected: &str,
     ) -> Result<Option<f64>, ScenarioError> {
-        let read =
-            read.and_then(|number| if range.contains(&number) { Ok(number) } else { Err(NumberError::NoNumber) });
-        read.map(Some).map_err(|why| self.number_error(column, cell, why, what))
+        let parsed =
+            parsed.and_then(|number| if range.contains(&number) { Ok(number) } else { Err(NumberError::NoNumber) });
+        parsed.map(Some).map_err(|cause| self.number_error(column, cell, cause, expected))
     }
 
     fn number_in_range(
         &self,
         column: &str,
         range: std::ops::RangeInclusive<f64>,
-        what: &str,
+        expected: &str,
     ) -> Result<Option<f64>, ScenarioError> {
         let (Some(cell), Some((_, unit))) = (self.numeric_cell(column), self.columns.position_of(column)) else {
             return Ok(None);
@@ -247,7 +246,7 @@ let plain = cell.replace(',', ".");
             (column, cell),
             self.survey.number_format.parse_amount(cell, unit, number::size_unit),
             range,
-            what,
+            expected,
         )
     }
 
@@ -255,15 +254,15 @@ let plain = cell.replace(',', ".");
         self.number_in_range(column, 0.0..=AMOUNT_MAX, EXPECTED_AMOUNT)
     }
 
-    /// What a column says, or else Slurm's list of resources under `key`.
+    /// Returns the cell in `column`, or else the entry `key` of Slurm's resource list.
     fn resource(&self, column: &str, key: &str) -> Option<&'r str> {
         self.numeric_cell(column).or_else(|| self.survey.slurm.as_ref()?.resource(self.record, key))
     }
 
     fn count(&self, column: &str, key: &str) -> Result<Option<f64>, ScenarioError> {
         let Some(cell) = self.resource(column, key) else { return Ok(None) };
-        // Slurm counts whole processors, so that `1.024` is what a spreadsheet made of 1024.
-        let numerals = if self.survey.slurm.is_some() && cell.ends_with(|last: char| last.is_ascii_digit()) {
+        // Slurm counts whole processors, so `1.024` is 1024 as formatted by a spreadsheet.
+        let format = if self.survey.slurm.is_some() && cell.ends_with(|last: char| last.is_ascii_digit()) {
             NumberFormat {
                 comma: SeparatorRole::Thousands,
                 point: SeparatorRole::Thousands,
@@ -272,10 +271,10 @@ let plain = cell.replace(',', ".");
         } else {
             self.survey.number_format
         };
-        self.check_range((column, cell), numerals.parse_count(cell), 0.0..=AMOUNT_MAX, EXPECTED_AMOUNT)
+        self.check_range((column, cell), format.parse_count(cell), 0.0..=AMOUNT_MAX, EXPECTED_AMOUNT)
     }
 
-    /// The processors of a task, or else its nodes.
+    /// Returns the task's number of processors, or else its number of nodes.
     fn cpu(&self) -> Result<Option<f64>, ScenarioError> {
         match self.count("cpu", "cpu")? {
             None if !self.columns.has("cpu") => Ok(self.count("nodes", "node")?.filter(|nodes| *nodes > 0.0)),
@@ -283,38 +282,38 @@ let plain = cell.replace(',', ".");
         }
     }
 
-    /// Megabytes in all: Slurm writes `4Gn` for each node and `4000Mc` for each processor.
+    /// Returns the task's total memory in megabytes. Slurm writes `4Gn` for an amount per node and `4000Mc` for one per processor.
     fn memory(&self) -> Result<Option<f64>, ScenarioError> {
         let Some(cell) = self.resource("memory", "mem") else { return Ok(None) };
-        let (each, times) = match (cell.strip_suffix('n'), cell.strip_suffix('c')) {
-            (Some(each), _) => (each, self.count("nodes", "node")?),
-            (_, Some(each)) => (each, self.cpu()?),
+        let (amount, multiplier) = match (cell.strip_suffix('n'), cell.strip_suffix('c')) {
+            (Some(amount), _) => (amount, self.count("nodes", "node")?),
+            (_, Some(amount)) => (amount, self.cpu()?),
             _ => (cell.trim_end_matches('?'), None),
         };
         let unit = self.columns.position_of("memory").map_or(1.0, |(_, unit)| unit);
-        let read = self
+        let parsed = self
             .survey
             .number_format
-            .parse_amount(each, unit, number::size_unit)
-            .map(|each| each * times.unwrap_or(1.0));
-        // A log with larger jobs does without memory.
-        let most = if self.survey.slurm.is_some() { f64::MAX } else { AMOUNT_MAX };
+            .parse_amount(amount, unit, number::size_unit)
+            .map(|amount| amount * multiplier.unwrap_or(1.0));
+        // If a Slurm job exceeds the limit, the caller drops memory for all jobs instead of failing.
+        let max = if self.survey.slurm.is_some() { f64::MAX } else { AMOUNT_MAX };
         self.check_range(
             ("memory", cell),
-            read,
-            0.0..=most,
+            parsed,
+            0.0..=max,
             "a number of megabytes from 0 to 4000000, or a size such as 8GB,",
         )
     }
 
-    /// The priority of a job in a table of Slurm's.
+    /// Returns the job's priority as Slurm reports it.
     pub fn slurm_priority(&self) -> Result<Option<u32>, ScenarioError> {
         Ok(self
             .number_in_range("priority", 0.0..=f64::from(u32::MAX), "a whole number")?
             .map(|priority| priority as u32))
     }
 
-    /// A number, or a word: high goes first.
+    /// Parses the priority, which is a number or a word. A word such as `high` maps to a small number, which runs first.
     fn priority(&self) -> Result<Option<i32>, ScenarioError> {
         const WORDS: [&[&str]; 5] = [
             &["highest", "最高"],
@@ -324,11 +323,11 @@ let plain = cell.replace(',', ".");
             &["lowest", "最低"],
         ];
         let word = self.text("priority").map(str::to_lowercase);
-        let place = word.and_then(|word| WORDS.iter().position(|words| words.contains(&word.as_str())));
-        place.map_or_else(|| self.integer("priority"), |place| Ok(Some(place as i32)))
+        let rank = word.and_then(|word| WORDS.iter().position(|words| words.contains(&word.as_str())));
+        rank.map_or_else(|| self.integer("priority"), |rank| Ok(Some(rank as i32)))
     }
 
-    /// `2` and `2.0`.
+    /// Parses an integer, written as `2` or `2.0`.
     fn integer(&self, column: &str) -> Result<Option<i32>, ScenarioError> {
         const EXPECTED: &str = "a whole number";
         match self.number_in_range(column, f64::from(i32::MIN)..=f64::from(i32::MAX), EXPECTED)? {
@@ -339,7 +338,7 @@ let plain = cell.replace(',', ".");
         }
     }
 
-    /// What is wrong with a row that has no time in this column.
+    /// Builds the error for a row that has no time in `column`.
     fn missing_error(&self, column: &str) -> ScenarioError {
         let width = self.columns.width;
         if self.record.len() < width {
@@ -350,18 +349,18 @@ let plain = cell.replace(',', ".");
         }
     }
 
-    /// None without `io_every`, or when that is 0.
+    /// Returns the task's periodic I/O, or `None` if `io_every` is missing or 0.
     fn io(&self) -> Result<Option<Io>, ScenarioError> {
         let length = self.time("io_length")?.unwrap_or_default();
         Ok(self.positive_duration("io_every")?.map(|every| Io { every, length }))
     }
 
-    /// `work` is the sum of its CPU bursts, if it lists them.
+    /// Converts the row to a task. `work` is the sum of the CPU bursts, if the row lists them.
     pub fn task(&self, work: Option<Duration>) -> Result<TaskSpec, ScenarioError> {
         let width = self.columns.width;
         if self.record.iter().skip(width).any(|cell| !cell.is_empty()) {
-            let more = "put a cell with a comma in it in quotes, or semicolons between the columns";
-            let message = format!("{} columns where the header has {width}: {more}", self.record.len());
+            let advice = "put a cell with a comma in it in quotes, or semicolons between the columns";
+            let message = format!("{} columns where the header has {width}: {advice}", self.record.len());
             return Err(ScenarioError { column: width as u32 + 1, path: String::new(), ..self.error("", message) });
         }
         let arrival = match self.instant("arrival")? {
@@ -400,14 +399,14 @@ fn is_empty(cell: &str) -> bool {
     ["", "-", "–", "—", "n/a", "null", "none"].iter().any(|word| word.eq_ignore_ascii_case(cell))
 }
 
-/// True for a cell that has no number to give: an empty one, or a word that Slurm prints in place of a number.
+/// Returns whether `cell` is empty, or a word that Slurm prints instead of a number.
 pub(super) fn is_placeholder(cell: &str) -> bool {
     const WORDS: [&str; 7] = ["unknown", "unlimited", "partition_limit", "invalid", "infinite", "not_set", "0?"];
-    // A cell that is too long for its column ends in a plus.
+    // Slurm truncates a cell that is too wide, and appends `+`.
     let stem = cell.strip_suffix('+').filter(|stem| stem.len() > 2);
-    let is = |word: &&str| match stem {
+    let matches_cell = |word: &&str| match stem {
         Some(stem) => word.get(..stem.len()).is_some_and(|start| start.eq_ignore_ascii_case(stem)),
         None => word.eq_ignore_ascii_case(cell),
     };
-    is_empty(cell) || WORDS.iter().any(is)
+    is_empty(cell) || WORDS.iter().any(matches_cell)
 }

@@ -1,7 +1,6 @@
 //! Detection of a table's separator and header row.
 //!
-//! The header is the first row that names an arrival and a length with some separator; titles and comments may stand above
-//! it. A table may come from a file, a spreadsheet's clipboard (tabs), Markdown (pipes), a page (gaps) or `sacct`.
+//! The header is the first row that names an arrival and a length with some separator. Titles and comments may precede it. A table may come from a file, a spreadsheet's clipboard (tabs), Markdown (pipes), a page of text (runs of spaces) or Slurm's `sacct`.
 
 use super::blanks;
 use super::columns::{Columns, did_you_mean, find};
@@ -13,20 +12,21 @@ use csv::{Reader, ReaderBuilder, StringRecord, Trim};
 use std::borrow::Cow;
 use switchyard_scenario::ScenarioError;
 
-/// How many lines may hold the header.
+/// The number of lines searched for the header.
 pub(super) const HEAD_LINES_MAX: usize = 60;
 
-/// What stands between the cells of a row.
+/// The separator between the cells of a row.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Separator {
     Comma,
     Semicolon,
     Tab,
     Pipe,
-    /// Nothing: the columns have the fixed widths of a rule below the header.
+    /// No separator: a line of dashes below the header gives the column widths.
     FixedWidth,
-    /// Two blanks or more.
+    /// Two or more spaces.
     Gap,
+    /// A single space.
     Blank,
 }
 
@@ -43,35 +43,35 @@ impl Separator {
         }
     }
 
-    /// The text with one byte between two cells, its lines where they were.
+    /// Rewrites `text` with a single delimiter byte between cells, preserving line numbers.
     fn normalise(self, text: &str) -> Cow<'_, str> {
-        let each = |line: fn(&str) -> String| Cow::Owned(text.lines().map(line).collect::<Vec<_>>().join("\n"));
+        let map_lines = |line: fn(&str) -> String| Cow::Owned(text.lines().map(line).collect::<Vec<_>>().join("\n"));
         match self {
-            // As Chinese keyboards write it.
+            // Chinese keyboards produce full-width commas.
             Self::Comma if text.contains('，') && !text.contains(',') => Cow::Owned(text.replace('，', ",")),
             Self::Comma | Self::Semicolon | Self::Tab => Cow::Borrowed(text),
             Self::FixedWidth => Cow::Owned(slurm::fixed_width_to_tabs(text).unwrap_or_default()),
-            // Without a frame, a row that begins with a bar begins with an empty cell.
+            // If the table has no outer pipes, a leading pipe marks an empty first cell.
             Self::Pipe if !text.lines().find(|line| line.contains('|')).is_some_and(is_framed) => {
-                each(|line| line.trim_end().strip_suffix('|').unwrap_or(line).to_owned())
+                map_lines(|line| line.trim_end().strip_suffix('|').unwrap_or(line).to_owned())
             }
-            Self::Pipe => each(|line| {
+            Self::Pipe => map_lines(|line| {
                 let line = line.trim();
                 let line = line.strip_prefix('|').unwrap_or(line);
                 line.strip_suffix('|').unwrap_or(line).to_owned()
             }),
-            Self::Gap => each(|line| {
+            Self::Gap => map_lines(|line| {
                 let cells = line.trim().split("  ").map(str::trim).filter(|cell| !cell.is_empty());
                 cells.collect::<Vec<_>>().join("\t")
             }),
-            Self::Blank => each(blanks::to_tabs),
+            Self::Blank => map_lines(blanks::to_tabs),
         }
     }
 
-    fn reader(self, prepared: &str) -> Reader<&[u8]> {
+    fn reader(self, normalised: &str) -> Reader<&[u8]> {
         let mut builder = ReaderBuilder::new();
         builder.delimiter(self.byte()).has_headers(false).flexible(true).trim(Trim::All);
-        builder.from_reader(prepared.as_bytes())
+        builder.from_reader(normalised.as_bytes())
     }
 }
 
@@ -79,26 +79,28 @@ fn is_framed(line: &str) -> bool {
     line.trim_start().starts_with('|')
 }
 
-/// A table in a text.
+/// The text of a table, with its detected separator, header and columns.
 pub(super) struct Sheet<'t> {
     text: Cow<'t, str>,
     pub separator: Separator,
-    /// The place of the header among the rows.
+    /// The row index of the header.
     header_index: usize,
     pub header: StringRecord,
     pub columns: Columns,
 }
 
 impl<'t> Sheet<'t> {
+    /// Finds the table in `text`, transposing it if necessary.
+    ///
     /// # Errors
-    /// Which column is missing; or that there is no header, and what it would be.
+    /// Returns an error if a required column or the header is missing. The message names the column or suggests a header.
     pub fn find(text: &'t str, map: &ColumnMap) -> Result<Self, TableError> {
         if let Some(found) = header(head(text), map) {
             return Self::new(found.0.normalise(text), found);
         }
-        let turned = transpose(text, map).and_then(|turned| Some((header(head(&turned), map)?, turned)));
-        let (found, turned) = turned.ok_or_else(|| no_header_error(head(text), map))?;
-        Self::new(Cow::Owned(found.0.normalise(&turned).into_owned()), found)
+        let transposed = transpose(text, map).and_then(|transposed| Some((header(head(&transposed), map)?, transposed)));
+        let (found, transposed) = transposed.ok_or_else(|| no_header_error(head(text), map))?;
+        Self::new(Cow::Owned(found.0.normalise(&transposed).into_owned()), found)
     }
 
     fn new(text: Cow<'t, str>, (separator, header_index, header, columns): Found) -> Result<Self, TableError> {
@@ -115,7 +117,7 @@ impl<'t> Sheet<'t> {
         Ok(Self { text, separator, header_index, header, columns })
     }
 
-    /// The rows above the header, and those below it.
+    /// Returns the rows above the header and the rows below it.
     pub fn rows(&self) -> (Vec<StringRecord>, impl Iterator<Item = Result<StringRecord, csv::Error>>) {
         let mut rows = self.separator.reader(&self.text).into_records();
         let above = rows.by_ref().take(self.header_index).filter_map(Result::ok).collect();
@@ -124,23 +126,22 @@ impl<'t> Sheet<'t> {
     }
 }
 
-/// The rows of a table of anything, each with its line. The separator is the one under which `rank` gives the first rows the
-/// highest value; `None` when that is 0.
+/// Splits any table into rows, each with its line number. Uses the separator for which `rank` scores the first rows highest. Returns `None` if the best score is 0.
 pub fn records(text: &str, rank: impl Fn(&[(usize, Vec<String>)]) -> usize) -> Option<Vec<(usize, Vec<String>)>> {
     // A quote that is never closed would take all rows below into its cell.
     let text = if text.matches('"').count() % 2 == 1 { Cow::Owned(text.replace('"', "")) } else { Cow::Borrowed(text) };
     let rows = |separator: Separator, text: &str| -> Vec<_> {
-        let prepared = separator.normalise(text);
+        let normalised = separator.normalise(text);
         let mut line = 1;
         let mut counted = 0;
         let numbered = |row: StringRecord| {
             let from = row.position().map_or(counted, |position| position.byte() as usize);
-            let start = prepared.len() - prepared[from..].trim_start_matches(['\r', '\n']).len();
-            line += prepared[counted..start].matches('\n').count();
+            let start = normalised.len() - normalised[from..].trim_start_matches(['\r', '\n']).len();
+            line += normalised[counted..start].matches('\n').count();
             counted = start;
             (!is_rule(&row)).then(|| (line, row.iter().map(str::to_owned).collect()))
         };
-        separator.reader(&prepared).into_records().filter_map(Result::ok).filter_map(numbered).collect()
+        separator.reader(&normalised).into_records().filter_map(Result::ok).filter_map(numbered).collect()
     };
     let ranked = [Separator::Pipe, Separator::Comma, Separator::Semicolon, Separator::Tab]
         .map(|separator| (rank(&rows(separator, head(&text))), separator));
@@ -148,27 +149,26 @@ pub fn records(text: &str, rank: impl Fn(&[(usize, Vec<String>)]) -> usize) -> O
     (best > 0).then(|| rows(separator, &text))
 }
 
-/// Returns how many columns of `text` are read as those of tasks, or 0 if it has no such header.
+/// Returns the number of recognised task columns in `text`, or 0 if it has no task header.
 pub fn known_column_count(text: &str, map: &ColumnMap) -> usize {
     let count = |sheet: Sheet| (0..sheet.header.len()).filter(|index| sheet.columns.reads_column(*index)).count();
     Sheet::find(head(text), map).map_or(0, count)
 }
 
-/// True for a text with a header that names an arrival and a length. Cells that only blanks separate could be prose.
+/// Returns whether `text` has a header with an arrival and a length. Space-separated cells could be prose, so they count only if `with_blanks` is set.
 pub(crate) fn is_table(text: &str, with_blanks: bool) -> bool {
     let is_header = |columns: &Columns, commented: bool| !commented && columns.has("arrival") && columns.has_length();
     let found = find_header(head(text), &ColumnMap::default(), is_header);
     found.is_some_and(|(separator, ..)| with_blanks || !matches!(separator, Separator::Gap | Separator::Blank))
 }
 
-/// True for rows of equal width with numbers in them, under any header or none: what is wrong with such a text is best told of
-/// a table. Words that only blanks separate could be prose, unless one names a column or rows of numbers follow.
+/// Returns whether `text` has rows of equal width with numbers, under any header or none. The table importer gives the best errors for such a text. Space-separated words could be prose, so they count only if one names a column or rows of numbers follow.
 pub(crate) fn resembles_table(text: &str) -> bool {
     let head = head(text);
     let is_yaml = |line: &str| line.contains(": ") || line.ends_with(':') || line.starts_with(['{', '[']);
     let lines = head.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
-    let figures = lines.clone().filter(|line| line.contains(|letter: char| letter.is_ascii_digit())).count();
-    if lines.clone().any(is_yaml) || 3 * figures < lines.count() {
+    let lines_with_digits = lines.clone().filter(|line| line.contains(|ch: char| ch.is_ascii_digit())).count();
+    if lines.clone().any(is_yaml) || 3 * lines_with_digits < lines.count() {
         return false;
     }
     let numbers = |row: &StringRecord| row.iter().filter(|cell| is_number(cell)).count();
@@ -181,95 +181,97 @@ pub(crate) fn resembles_table(text: &str) -> bool {
     let rest = &rows[1..];
     let columns = Columns::of(first, &map);
     let may_be_prose = separator == Separator::Blank && (rest.len() < 2 || numbers(&rest[0]) < 2);
-    let is_header = || !may_be_prose || (0..first.len()).any(|place| columns.reads_column(place));
-    // The end of the head may cut its last row.
+    let is_header = || !may_be_prose || (0..first.len()).any(|index| columns.reads_column(index));
+    // Check only the first rows, because the last row of `head` may be truncated.
     rest.iter().take(HEAD_LINES_MAX / 2).all(|row| numbers(row) > 0 && row.len() == first.len())
         && if rest.is_empty() { numbers(first) > 1 } else { numbers(first) > 0 || is_header() }
 }
 
+/// Returns the beginning of `text`, which is searched for the header.
 pub(super) fn head(text: &str) -> &str {
-    let mut most = text.len().min(HEAD_LINES_MAX * 1_000);
-    while !text.is_char_boundary(most) {
-        most -= 1;
+    let mut limit = text.len().min(HEAD_LINES_MAX * 1_000);
+    while !text.is_char_boundary(limit) {
+        limit -= 1;
     }
-    let end = text[..most].match_indices('\n').nth(HEAD_LINES_MAX).map_or(most, |(end, _)| end);
+    let end = text[..limit].match_indices('\n').nth(HEAD_LINES_MAX).map_or(limit, |(end, _)| end);
     &text[..end]
 }
 
-type Found = (Separator, usize, StringRecord, Columns);
+/// A detected header: its separator, row index, cells and recognised columns.
+/*>>HeaderMatch*/ type Found = (Separator, usize, StringRecord, Columns);
 
-/// The row that names a length, and an arrival if any row does.
+/// Finds the header row, preferring one with both an arrival and a length to one with only a length.
 fn header(head: &str, map: &ColumnMap) -> Option<Found> {
-    let sure = |columns: &Columns, _: bool| columns.has("arrival") && columns.has_length();
-    find_header(head, map, |columns, commented| !commented && sure(columns, commented))
-        .or_else(|| find_header(head, map, sure))
-        // All arrive together.
+    let is_complete = |columns: &Columns, _: bool| columns.has("arrival") && columns.has_length();
+    find_header(head, map, |columns, commented| !commented && is_complete(columns, commented))
+        .or_else(|| find_header(head, map, is_complete))
+        // Without an arrival column, all tasks arrive together.
         .or_else(|| {
             find_header(head, map, |columns, commented| !commented && columns.has("length") && !columns.is_transposed)
         })
 }
 
-/// The row that is the header if the text has one, whether or not its names are known, and the first row below it.
+/// Returns the probable header row, even if its names are unknown, and the first row below it.
 pub(super) fn likely_header(head: &str) -> Option<(StringRecord, StringRecord)> {
-    let known = header(head, &ColumnMap::default()).map(|(separator, above, ..)| {
-        let prepared = separator.normalise(head);
-        let rows = separator.reader(&prepared).into_records().filter_map(Result::ok);
+    let recognised = header(head, &ColumnMap::default()).map(|(separator, above, ..)| {
+        let normalised = separator.normalise(head);
+        let rows = separator.reader(&normalised).into_records().filter_map(Result::ok);
         rows.skip(above).filter(|row| !is_rule(row)).take(2).collect()
     });
-    let mut rows = known.or_else(|| Some(cells(head)?.1))?.into_iter();
+    let mut rows = recognised.or_else(|| Some(cells(head)?.1))?.into_iter();
     let header = rows.next()?;
     let first = rows.next()?;
     (!header.iter().any(is_number) && first.iter().any(is_number)).then_some((header, first))
 }
 
-/// The first row whose columns, and whether it is a comment, are as they should be for a header.
+/// Finds the first row accepted by `is_header`, which receives the row's columns and whether it is a comment.
 fn find_header(head: &str, map: &ColumnMap, is_header: impl Fn(&Columns, bool) -> bool) -> Option<Found> {
     Separator::ALL.into_iter().find_map(|separator| {
-        let prepared = separator.normalise(head);
-        let rows = separator.reader(&prepared).into_records().filter_map(Result::ok).enumerate();
-        let mut named = rows.map(|(place, row)| (separator, place, Columns::of(&row, map), row));
-        let found = named.find(|(.., columns, row)| !columns.is_incomplete && is_header(columns, is_comment(row)));
-        found.map(|(separator, place, columns, row)| (separator, place, row, columns))
+        let normalised = separator.normalise(head);
+        let rows = separator.reader(&normalised).into_records().filter_map(Result::ok).enumerate();
+        let mut candidates = rows.map(|(index, row)| (separator, index, Columns::of(&row, map), row));
+        let found = candidates.find(|(.., columns, row)| !columns.is_incomplete && is_header(columns, is_comment(row)));
+        found.map(|(separator, index, columns, row)| (separator, index, row, columns))
     })
 }
 
-/// True for empty rows and for lines drawn between rows.
+/// Returns whether `row` is empty or a horizontal rule.
 pub(super) fn is_rule(row: &StringRecord) -> bool {
     row.iter().all(|cell| cell.bytes().all(|byte| b"-=:+ ".contains(&byte)))
 }
 
-/// True when a row begins with a comment's sign that is not the name of a column.
+/// Returns whether `row` starts with a comment marker. A lone `#` is a heading, not a marker.
 pub(super) fn is_comment(row: &StringRecord) -> bool {
     let first = row.get(0).unwrap_or_default();
     first.len() > 1 && first.starts_with('#') || first.starts_with("//")
 }
 
-/// A small table whose rows are columns, as books print them (`Arrival Time | 0 | 1 | 2`), the usual way round.
+/// Transposes a small table that has one task per column, as in textbooks (`Arrival Time | 0 | 1 | 2`).
 fn transpose(text: &str, map: &ColumnMap) -> Option<String> {
     Separator::ALL.into_iter().filter(|_| text.len() < HEAD_LINES_MAX * 1_000).find_map(|separator| {
-        let mut prepared = separator.normalise(text);
+        let mut normalised = separator.normalise(text);
         if separator == Separator::Blank {
-            prepared = Cow::Owned(blanks::attach_spare_units(&prepared, 0));
+            normalised = Cow::Owned(blanks::attach_spare_units(&normalised, 0));
         }
-        let rows: Vec<_> = separator.reader(&prepared).into_records().filter_map(Result::ok).collect();
+        let rows: Vec<_> = separator.reader(&normalised).into_records().filter_map(Result::ok).collect();
         let rows: Vec<_> = rows.iter().filter(|row| row.len() > 1 && !is_rule(row)).collect();
         let columns = Columns::of(&rows.iter().filter_map(|row| row.get(0)).collect(), map);
         let width = rows.iter().map(|row| row.len()).max().filter(|_| columns.has("length") && rows.len() > 1)?;
-        let column = |place: usize| rows.iter().map(|row| row.get(place).unwrap_or("")).collect::<Vec<_>>().join("\t");
+        let column = |index: usize| rows.iter().map(|row| row.get(index).unwrap_or("")).collect::<Vec<_>>().join("\t");
         Some((0..width).map(column).collect::<Vec<_>>().join("\n"))
     })
 }
 
-/// The rows of several cells, by the first separator that gives some.
+/// Returns the first separator that yields rows of several cells, with those rows.
 fn cells(head: &str) -> Option<(Separator, Vec<StringRecord>)> {
     use Separator::{Blank, Comma, FixedWidth, Gap, Pipe, Semicolon, Tab};
     let attached = blanks::attach_spare_units(head, 0);
     let rows = |separator: Separator| {
-        let prepared = separator.normalise(if separator == Blank { &attached } else { head });
-        let rows = separator.reader(&prepared).into_records().filter_map(Result::ok);
+        let normalised = separator.normalise(if separator == Blank { &attached } else { head });
+        let rows = separator.reader(&normalised).into_records().filter_map(Result::ok);
         let is_filled = |row: &StringRecord| row.iter().filter(|cell| !cell.is_empty()).count() > 1;
         let mut rows: Vec<_> = rows.filter(|row| !is_comment(row) && !is_rule(row) && is_filled(row)).collect();
-        // A title or the number of rows is narrower than the table. A lone `#` is a heading only in a row as wide as that.
+        // A title or row count is narrower than the table. A lone `#` is a heading only in a row of full width.
         let width = rows.last().map_or(0, StringRecord::len);
         let is_above = |row: &&StringRecord| if &row[0] == "#" { row.len() != width } else { row.len() < width };
         let above = rows.iter().take_while(is_above).count();
@@ -278,11 +280,11 @@ fn cells(head: &str) -> Option<(Separator, Vec<StringRecord>)> {
         }
         rows
     };
-    let tried = [FixedWidth, Semicolon, Tab, Pipe, Comma, Gap, Blank];
-    tried.into_iter().map(|separator| (separator, rows(separator))).find(|(_, rows)| !rows.is_empty())
+    let separators = [FixedWidth, Semicolon, Tab, Pipe, Comma, Gap, Blank];
+    separators.into_iter().map(|separator| (separator, rows(separator))).find(|(_, rows)| !rows.is_empty())
 }
 
-/// What is wrong with a text in which no row names a length.
+/// Builds the error for a text in which no row has a length heading.
 fn no_header_error(head: &str, map: &ColumnMap) -> TableError {
     use Separator::{Blank, Comma, FixedWidth, Gap, Pipe, Semicolon, Tab};
     if let Some((header, _)) = likely_header(head).filter(|_| !map.is_empty()) {
@@ -308,10 +310,10 @@ fn no_header_error(head: &str, map: &ColumnMap) -> TableError {
     let first = &rows[0];
     if !first.iter().any(is_number) {
         const SACCT: &str = "; sacct prints it with --format=JobID,Submit,Elapsed,AllocCPUS,Timelimit";
-        let of_sacct = || first.iter().any(|cell| cell == "AllocCPUS").then(|| SACCT.to_owned());
-        return missing_column("length", first, &did_you_mean("length", first).or_else(of_sacct).unwrap_or_default());
+        let sacct_hint = || first.iter().any(|cell| cell == "AllocCPUS").then(|| SACCT.to_owned());
+        return missing_column("length", first, &did_you_mean("length", first).or_else(sacct_hint).unwrap_or_default());
     }
-    let between = match separator {
+    let delimiter = match separator {
         Comma => ",",
         Semicolon => ";",
         Pipe => " | ",
@@ -319,7 +321,7 @@ fn no_header_error(head: &str, map: &ColumnMap) -> TableError {
         FixedWidth | Gap | Blank => "  ",
     };
     let line = first.position().map_or(1, |position| position.line() as u32);
-    let names = guess_columns(&rows).join(between);
+    let names = guess_columns(&rows).join(delimiter);
     let message =
         format!("the header row is missing: put a line that names the columns above this one, such as\n{names}");
     ScenarioError { line, column: 1, path: String::new(), message }.into()
@@ -329,20 +331,20 @@ fn is_number(cell: &str) -> bool {
     NumberFormat::UNCLEAR.settled().is_time(cell)
 }
 
-/// What the columns of rows without a header most likely are.
+/// Guesses column names for rows that have no header.
 fn guess_columns(rows: &[StringRecord]) -> Vec<&'static str> {
     let width = rows[0].len();
     let is_text =
-        |place: usize| rows.iter().any(|row| row.get(place).is_some_and(|cell| !cell.is_empty() && !is_number(cell)));
-    let counts = rows.iter().zip(1..).all(|(row, number)| row.get(0) == Some(number.to_string().as_str()));
-    let is_name = is_text(0) || counts && width > 2;
-    let numbers = (usize::from(is_name)..width).filter(|place| !is_text(*place)).count();
+        |index: usize| rows.iter().any(|row| row.get(index).is_some_and(|cell| !cell.is_empty() && !is_number(cell)));
+    let is_numbered = rows.iter().zip(1..).all(|(row, number)| row.get(0) == Some(number.to_string().as_str()));
+    let is_name = is_text(0) || is_numbered && width > 2;
+    let numbers = (usize::from(is_name)..width).filter(|index| !is_text(*index)).count();
     let mut numeric =
         if numbers == 1 { vec!["length"] } else { vec!["arrival", "length", "priority", "deadline"] }.into_iter();
     let mut texts = ["class", "user"].into_iter();
-    let name = |place: usize| match place {
+    let name = |index: usize| match index {
         0 if is_name => "name",
-        _ if is_text(place) => texts.next().unwrap_or("note"),
+        _ if is_text(index) => texts.next().unwrap_or("note"),
         _ => numeric.next().unwrap_or("other"),
     };
     (0..width).map(name).collect()

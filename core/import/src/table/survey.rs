@@ -9,40 +9,41 @@ use super::sheet::{Separator, Sheet};
 use super::slurm::SlurmTable;
 use csv::StringRecord;
 
-/// Columns that name an instant, and the other columns of numbers.
+/// The columns that hold a point in time.
 const INSTANTS: [&str; 4] = ["arrival", "start", "end", "due"];
+/// The other numeric columns from which the number format is inferred.
 const AMOUNTS: [&str; 8] = ["length", "deadline", "estimate", "period", "cpu", "memory", "io_every", "io_length"];
-/// Seconds since 1970 that are taken for a date: 1979 to 2255.
+/// The range of numbers that are read as Unix times in seconds: the years 1979 to 2255.
 pub(crate) const UNIX_TIME_RANGE: std::ops::Range<f64> = 3e8..9e9;
-/// Days since 1900 by which a spreadsheet counts 2000 to 2099.
+/// The range of spreadsheet serial dates (days since 1900) for the years 2000 to 2099.
 const SERIAL: std::ops::Range<f64> = 36_526.0..73_051.0;
-/// After so many rows a table of plain numbers has told everything.
+/// The number of rows that are enough to survey a table of plain numbers.
 const SAMPLE_ROWS: usize = 1_000;
 
-/// What arrivals are counted from.
+/// The origin from which a table's arrival times are measured.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Epoch {
     /// The start of the run.
     Run,
-    /// They are dates.
+    /// Arrivals are calendar dates.
     Calendar,
-    /// 1970, in the unit of this name.
+    /// Arrivals are Unix times in the named unit.
     Unix(&'static str),
-    /// 1900, in days, as spreadsheets count.
+    /// Arrivals are spreadsheet serial dates: days since 1900.
     SpreadsheetDays,
-    /// They are times of day.
+    /// Arrivals are times of day.
     Midnight,
-    /// They are times of an evening and of the morning after it.
+    /// Arrivals are times of day from an evening to the next morning.
     Overnight,
 }
 
-/// How the cells of a table are to be read.
+/// The conventions of a table, inferred from its rows, that determine how cells are parsed.
 pub(super) struct Survey {
     pub number_format: NumberFormat,
     pub epoch: Epoch,
-    /// True when arrivals are read as seconds and could be the dates of a spreadsheet.
+    /// Whether arrivals are read as seconds although they could be spreadsheet serial dates.
     pub may_be_serial: bool,
-    /// True for what a known program printed of jobs that it ran.
+    /// Whether the table is the job log of a recognised program.
     pub is_log: bool,
     pub slurm: Option<SlurmTable>,
     /// The line of a row of units below the header.
@@ -50,28 +51,28 @@ pub(super) struct Survey {
 }
 
 impl Survey {
-    /// Reads through the rows, and settles those columns of `sheet` that its header alone does not.
-    pub fn of(sheet: &mut Sheet) -> Self {
-        let first: Vec<_> = sheet.rows().1.filter_map(Result::ok).take(50).collect();
+    /// Scans the rows of `sheet`, and resolves the columns that the header alone does not determine.
+    /*>>from_sheet*/ pub fn of(sheet: &mut Sheet) -> Self {
+        let first_rows: Vec<_> = sheet.rows().1.filter_map(Result::ok).take(50).collect();
         let units_line =
-            first.first().filter(|row| sheet.columns.take_units(row)).and_then(|row| Some(row.position()?.line()));
-        let ids: Vec<_> = first.iter().filter_map(|row| Some(cell(row, &sheet.columns, "id")?.to_owned())).collect();
+            first_rows.first().filter(|row| sheet.columns.take_units(row)).and_then(|row| Some(row.position()?.line()));
+        let ids: Vec<_> = first_rows.iter().filter_map(|row| Some(cell(row, &sheet.columns, "id")?.to_owned())).collect();
         let mut slurm = SlurmTable::of(&sheet.header, &mut sheet.columns, &ids);
         let is_log = slurm.is_some() || programs::recognise(&sheet.header, &mut sheet.columns);
         let needs_instants = slurm.is_some() || !sheet.columns.has("length");
         let has_only_starts = is_log && sheet.columns.position_of("start") == sheet.columns.position_of("arrival");
-        // Beside a length, the start and the end are the results of a solved exercise.
+        // If the table also has a length, the start and end are results of a solved exercise.
         for column in ["start", "end"].into_iter().filter(|_| !needs_instants && !has_only_starts) {
             sheet.columns.set_position(column, None);
         }
-        // Beside processors, nodes only tell how much memory `4Gn` is.
+        // If the table has processors, the node count is needed only for per-node memory such as `4Gn`.
         if sheet.columns.has("cpu") && (slurm.is_none() || !sheet.columns.has("memory")) {
             sheet.columns.set_position("nodes", None);
         }
         let mut seen = Seen::default();
-        let is_english = sheet.separator == Separator::Comma;
-        for (place, row) in sheet.rows().1.filter_map(Result::ok).enumerate() {
-            if place > SAMPLE_ROWS && is_english && slurm.is_none() && seen.is_plain(&sheet.columns) {
+        let is_comma_separated = sheet.separator == Separator::Comma;
+        for (index, row) in sheet.rows().1.filter_map(Result::ok).enumerate() {
+            if index > SAMPLE_ROWS && is_comma_separated && slurm.is_none() && seen.is_plain(&sheet.columns) {
                 break;
             }
             if row != sheet.header && row.position().map(csv::Position::line) != units_line {
@@ -82,24 +83,24 @@ impl Survey {
             }
         }
         let number_format = NumberFormat { date_order: seen.order(), ..seen.number_format(sheet.separator) };
-        sheet.columns.resolve_total(&sheet.header, &first, number_format);
-        let arrival = sheet.columns.position_of("arrival").map(|(place, _)| place);
-        let heading = arrival.map(|place| sheet.header[place].to_lowercase()).unwrap_or_default();
-        let says_date = ["date", "日期", "fecha", "datum"].iter().any(|word| heading.contains(word));
-        let may_be_serial = arrival.is_some_and(|place| !sheet.columns.has_unit(place)) && seen.are_serial_dates();
+        sheet.columns.resolve_total(&sheet.header, &first_rows, number_format);
+        let arrival = sheet.columns.position_of("arrival").map(|(index, _)| index);
+        let heading = arrival.map(|index| sheet.header[index].to_lowercase()).unwrap_or_default();
+        let mentions_date = ["date", "日期", "fecha", "datum"].iter().any(|word| heading.contains(word));
+        let may_be_serial = arrival.is_some_and(|index| !sheet.columns.has_unit(index)) && seen.are_serial_dates();
         let has_dates =
-            slurm.is_some() || says_date || may_be_serial && seen.has_long_fraction && !seen.splits_a_second;
+            slurm.is_some() || mentions_date || may_be_serial && seen.has_long_fraction && !seen.splits_a_second;
         let epoch = seen.epoch(&sheet.columns, has_dates);
         seen.resolve_columns(&mut sheet.columns, epoch);
         Self { number_format, epoch, may_be_serial: may_be_serial && epoch == Epoch::Run, is_log, slurm, units_line }
     }
 
-    /// The places of the columns that have a heading and are not read.
+    /// Returns the indices of the columns that have a heading but are not read.
     pub fn unused_columns(&self, sheet: &Sheet) -> impl Iterator<Item = usize> {
-        let is_read = |place| {
-            sheet.columns.reads_column(place) || self.slurm.as_ref().is_some_and(|slurm| slurm.reads_column(place))
+        let is_read = |index| {
+            sheet.columns.reads_column(index) || self.slurm.as_ref().is_some_and(|slurm| slurm.reads_column(index))
         };
-        (0..sheet.header.len()).filter(move |place| !sheet.header[*place].is_empty() && !is_read(*place))
+        (0..sheet.header.len()).filter(move |index| !sheet.header[*index].is_empty() && !is_read(*index))
     }
 }
 
@@ -107,40 +108,46 @@ fn cell<'r>(row: &'r StringRecord, columns: &Columns, column: &str) -> Option<&'
     row.get(columns.position_of(column)?.0).filter(|cell| !is_placeholder(cell))
 }
 
-/// What the rows so far have shown.
+/// The observations collected from the rows scanned so far.
 #[derive(Default)]
-struct Seen {
+/*>>Observations*/ struct Seen {
     number_format: Option<NumberFormat>,
-    /// The order that a date proves.
+    /// The order of day and month, once a date has implied it.
     order: Option<DateOrder>,
-    /// The day and month of the first ambiguous date, and whether another has others.
+    /// The day and month numbers of the first ambiguous date.
     day: Option<[i64; 2]>,
+    /// Whether a later date differs from `day`.
     has_other_days: bool,
     has_dates: bool,
-    /// The smallest arrival that is a bare number, and the smallest that is a clock.
+    /// The smallest arrival that is a number without a unit.
     number_min: Option<f64>,
+    /// The smallest arrival that is a clock time, in seconds.
     clock_min: Option<f64>,
     number_max: f64,
-    /// Of arrivals as fractions of a day: whether any is written to a tenth of a second, and whether any is no whole second.
+    /// Whether any arrival has at least 6 decimals, which as a number of days resolves a tenth of a second.
     has_long_fraction: bool,
-    splits_a_second: bool,
-    /// The first instant that is a clock, and whether any is in each quarter of a day, or later.
+    /// Whether any arrival, read as a number of days, is not a whole number of seconds.
+    /*>>has_fractional_seconds*/ splits_a_second: bool,
+    /// The first point in time that is written as a clock time, in seconds.
     first_clock: Option<f64>,
+    /// Whether any clock time falls in each quarter of the day. The fifth entry is for 24:00 and later.
     quarters: [bool; 5],
-    /// Whether any deadline is surely an instant, a clock, or surely a length of time.
+    /// Whether any deadline is a date or a Unix time.
     deadline_is_date: bool,
+    /// Whether any deadline is a clock time after its arrival.
     deadline_is_clock: bool,
+    /// Whether any deadline is not a clock time after its arrival, which suggests a duration.
     deadline_is_length: bool,
-    /// Whether the column of nodes has their names.
+    /// Whether the `nodes` column holds node names rather than counts.
     names_nodes: bool,
 }
 
 impl Seen {
     fn learn(&mut self, row: &StringRecord, columns: &Columns) {
         let cell = |column: &str| cell(row, columns, column);
-        let numerals = self.number_format.get_or_insert(NumberFormat::UNCLEAR);
-        INSTANTS.into_iter().chain(AMOUNTS).filter_map(cell).for_each(|cell| numerals.learn(cell));
-        columns.bursts.iter().filter_map(|burst| row.get(burst.index)).for_each(|cell| numerals.learn(cell));
+        let format = self.number_format.get_or_insert(NumberFormat::UNCLEAR);
+        INSTANTS.into_iter().chain(AMOUNTS).filter_map(cell).for_each(|cell| format.learn(cell));
+        columns.bursts.iter().filter_map(|burst| row.get(burst.index)).for_each(|cell| format.learn(cell));
         for text in INSTANTS.into_iter().filter_map(cell) {
             if let Some(clock) = calendar::parse_clock(text, HOUR) {
                 self.first_clock.get_or_insert(clock);
@@ -154,11 +161,11 @@ impl Seen {
         }
         self.names_nodes |= cell("nodes").is_some_and(|nodes| NumberFormat::ENGLISH.parse_count(nodes).is_err());
         let Some(arrival) = cell("arrival") else { return };
-        let least = |known: Option<f64>, new: Option<f64>| known.into_iter().chain(new).reduce(f64::min);
+        let min_of = |current: Option<f64>, new: Option<f64>| current.into_iter().chain(new).reduce(f64::min);
         let number = NumberFormat::ENGLISH.parse_number(arrival).ok();
         let clock = calendar::parse_clock(arrival, HOUR);
-        self.number_min = least(self.number_min, number);
-        self.clock_min = least(self.clock_min, clock);
+        self.number_min = min_of(self.number_min, number);
+        self.clock_min = min_of(self.clock_min, clock);
         if let Some(number) = number {
             let seconds = number * DAY;
             self.number_max = self.number_max.max(number);
@@ -169,7 +176,7 @@ impl Seen {
         if let Some(deadline) = cell("deadline") {
             let is_unix = NumberFormat::ENGLISH
                 .parse_number(deadline)
-                .is_ok_and(|it| it >= UNIX_TIME_RANGE.start && Some(it) > number);
+                .is_ok_and(|value| value >= UNIX_TIME_RANGE.start && Some(value) > number);
             let is_later = calendar::parse_clock(deadline, HOUR) > clock;
             self.deadline_is_date |= is_unix || Date::read(deadline).is_some();
             self.deadline_is_clock |= is_later;
@@ -177,21 +184,21 @@ impl Seen {
         }
     }
 
-    /// True when all arrivals are numbers that a spreadsheet has for dates.
+    /// Returns whether all numeric arrivals are in the range of spreadsheet serial dates.
     fn are_serial_dates(&self) -> bool {
-        self.number_min.is_some_and(|least| SERIAL.contains(&least)) && SERIAL.contains(&self.number_max)
+        self.number_min.is_some_and(|min| SERIAL.contains(&min)) && SERIAL.contains(&self.number_max)
     }
 
-    /// True when arrivals are small numbers, and no column is in doubt.
+    /// Returns whether arrivals are small numbers and no column is ambiguous.
     fn is_plain(&self, columns: &Columns) -> bool {
-        !columns.has("nodes") && self.day.is_none() && self.number_min.is_some_and(|least| least < SERIAL.start)
+        !columns.has("nodes") && self.day.is_none() && self.number_min.is_some_and(|min| min < SERIAL.start)
     }
 
     fn number_format(&self, separator: Separator) -> NumberFormat {
         let settled = self.number_format.unwrap_or(NumberFormat::UNCLEAR).settled();
         match (separator, settled.comma) {
             (Separator::Comma, _) => NumberFormat::ENGLISH,
-            // Spreadsheets write semicolons where commas are before fractions.
+            // Spreadsheets separate columns with semicolons in locales that use a decimal comma.
             (Separator::Semicolon, SeparatorRole::Unclear) => {
                 NumberFormat { comma: SeparatorRole::Fraction, ..settled }
             }
@@ -199,46 +206,46 @@ impl Seen {
         }
     }
 
-    /// Within one day either order gives the same run.
+    /// Returns the order of day and month. If all dates are on one day, either order gives the same run.
     fn order(&self) -> DateOrder {
         self.order.unwrap_or(if self.has_other_days { DateOrder::Unclear } else { DateOrder::DayFirst })
     }
 
     fn epoch(&self, columns: &Columns, has_dates: bool) -> Epoch {
         let unit = columns.position_of("arrival").map_or(1.0, |(_, unit)| unit);
-        // A header that names no unit leaves it to the size of the numbers.
-        let fits = |least: f64| {
-            UNITS.iter().find(|(_, each)| (unit == 1.0 || unit == *each) && UNIX_TIME_RANGE.contains(&(least * each)))
+        // If the header has no unit, infer it from the magnitude of the numbers.
+        let unix_unit = |min: f64| {
+            UNITS.iter().find(|(_, seconds)| (unit == 1.0 || unit == *seconds) && UNIX_TIME_RANGE.contains(&(min * seconds)))
         };
         let [night, morning, afternoon, _, later] = self.quarters;
         let is_overnight = self.first_clock >= Some(18.0 * HOUR) && (night || morning) && !afternoon && !later;
         match (self.number_min, self.clock_min) {
             _ if self.has_dates => Epoch::Calendar,
-            (Some(least), _) if has_dates && SERIAL.contains(&least) => Epoch::SpreadsheetDays,
-            (Some(least), _) => fits(least).map_or(Epoch::Run, |(name, _)| Epoch::Unix(name)),
+            (Some(min), _) if has_dates && SERIAL.contains(&min) => Epoch::SpreadsheetDays,
+            (Some(min), _) => unix_unit(min).map_or(Epoch::Run, |(name, _)| Epoch::Unix(name)),
             (None, Some(_)) if unit == 60.0 => Epoch::Run,
             (None, Some(_)) if is_overnight => Epoch::Overnight,
-            (None, Some(least)) if least >= HOUR => Epoch::Midnight,
+            (None, Some(min)) if min >= HOUR => Epoch::Midnight,
             (None, _) => Epoch::Run,
         }
     }
 
     fn resolve_columns(&self, columns: &mut Columns, epoch: Epoch) {
-        let is_due = match epoch {
+        let is_absolute = match epoch {
             Epoch::Run => false,
             Epoch::Midnight | Epoch::Overnight => self.deadline_is_clock && !self.deadline_is_length,
             Epoch::Calendar | Epoch::Unix(_) | Epoch::SpreadsheetDays => self.deadline_is_date,
         };
-        if is_due {
+        if is_absolute {
             columns.set_position("due", columns.position_of("deadline"));
             columns.set_position("deadline", None);
         }
         if self.names_nodes {
             columns.set_position("nodes", None);
         }
-        let Some((_, each)) = UNITS.iter().find(|(name, _)| epoch == Epoch::Unix(name)) else { return };
+        let Some((_, seconds)) = UNITS.iter().find(|(name, _)| epoch == Epoch::Unix(name)) else { return };
         for column in INSTANTS {
-            columns.set_position(column, columns.position_of(column).map(|(place, _)| (place, *each)));
+            columns.set_position(column, columns.position_of(column).map(|(index, _)| (index, *seconds)));
         }
     }
 }

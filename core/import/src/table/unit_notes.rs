@@ -16,7 +16,7 @@ pub(super) struct UnitNotes {
     /// One entry for each of [`TIMES`].
     columns: [ColumnUnits; TIMES.len()],
     has_bursts: bool,
-    /// The units that bare bursts took from their neighbours, each once.
+    /// The distinct units that bursts without a unit inherited from their job's first CPU burst.
     inherited: Vec<f64>,
 }
 
@@ -72,8 +72,7 @@ impl UnitNotes {
         units
     }
 
-    /// Returns the notes. A table seldom has two units on purpose, but bare numbers are documented as seconds and stay so.
-    /// A column of plain times that has both bare numbers and units gets no note.
+    /// Returns notes on mixed units, which are rarely intended. Numbers without a unit are still read as seconds, as documented. A column of plain times that has numbers both with and without units gets no note.
     pub fn sentences(&self, sheet: &Sheet) -> Vec<String> {
         let mut notes = Vec::new();
         for unit in self.inherited.iter().copied().filter(|unit| *unit != 1.0).map(unit_symbol) {

@@ -1,4 +1,4 @@
-//! Units of time that are written behind the numbers of a row, as in `P0 0 ms 9 ms`.
+//! Time units that follow the numbers in a row, as in `P0 0 ms 9 ms`.
 
 use super::number::time_unit;
 
@@ -24,7 +24,7 @@ pub fn split_unit(time: &str) -> Option<(&str, f64)> {
     Some((number, time_unit(&word.trim().to_lowercase()).filter(|_| !number.is_empty())?))
 }
 
-/// Returns the usual symbol of the unit that has so many `seconds`.
+/// Returns the symbol of the time unit whose size is `seconds`.
 pub fn unit_symbol(seconds: f64) -> &'static str {
     ["ns", "us", "ms", "min", "h", "d"].into_iter().find(|symbol| time_unit(symbol) == Some(seconds)).unwrap_or("s")
 }

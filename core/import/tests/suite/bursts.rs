@@ -88,7 +88,7 @@ fn a_total_is_no_burst() {
 }
 
 #[test]
-fn a_sum_by_chance_is_a_burst() {
+fn a_coincidental_sum_is_read_as_a_burst() {
     assert_eq!(bursts("CPU 1,I/O,CPU 2\n10,4,6"), "10s (4s) 6s");
     let unlike = "Burst,I/O,CPU Time\n10,4,6\n1,2,5";
     assert_eq!(bursts(unlike), "10s (4s) 6s");

@@ -14,19 +14,19 @@ fn map(pairs: &str) -> ColumnMap {
     map
 }
 
-/// Each task as `name arrival length`, or the error.
+/// Returns each task as `name arrival length`, or else the error message.
 fn tasks(text: &str, map: &ColumnMap) -> String {
     let tasks = match read_mapped(text, map).map(|mapped| mapped.table) {
         Ok(table) => table.tasks,
         Err(table) => return table.error.to_string(),
     };
-    let shown =
+    let formatted =
         tasks.iter().map(|task| format!("{} {} {}", task.name.as_deref().unwrap_or("?"), task.arrival, task.work));
-    shown.collect::<Vec<_>>().join(", ")
+    formatted.collect::<Vec<_>>().join(", ")
 }
 
 #[test]
-fn a_mapped_heading_goes_before_every_known_name() {
+fn a_mapped_heading_overrides_detection() {
     for (text, pairs, expected) in [
         (ORDERS, "work=kesto,arrival=Saapui,name=Tilaus", "A 0s 2ms, B 1s 4.5ms"),
         (ORDERS, "burst=Kesto (ms)", "? 0s 2ms, ? 0s 4.5ms"),
@@ -43,13 +43,13 @@ fn a_mapped_heading_goes_before_every_known_name() {
 }
 
 #[test]
-fn what_cannot_be_mapped_is_named() {
-    let said = tasks(ORDERS, &map("work=Kesto,arrival=Sapui"));
+fn mapping_errors_name_the_missing_column() {
+    let message = tasks(ORDERS, &map("work=Kesto,arrival=Sapui"));
     assert!(
-        said.starts_with("line 1, column 1: the column \"Sapui\" is missing: the header names Tilaus, Saapui"),
-        "{said}"
+        message.starts_with("line 1, column 1: the column \"Sapui\" is missing: the header names Tilaus, Saapui"),
+        "{message}"
     );
-    assert!(said.ends_with("(did you mean \"saapui\"?)"), "{said}");
+    assert!(message.ends_with("(did you mean \"saapui\"?)"), "{message}");
     assert!(tasks(ORDERS, &map("arrival=Saapui")).contains("\"length\" is missing"));
     assert!(tasks("name,length\na,1\n", &map("cpu=cores")).contains("\"cores\" is missing"));
     assert!(ColumnMap::default().set("wrok", "x").unwrap_err().ends_with("(did you mean \"work\"?)"));
@@ -85,8 +85,8 @@ fn a_chooser_begins_with_the_columns_that_are_read() {
     chooser.pick("arrival", Some(2));
     chooser.pick("name", None);
     assert_eq!(tasks(text, chooser.column_map()), "? 2s 5s");
-    let doubtful = "name,arival,length\na,1,2\n";
-    assert_eq!(tasks(doubtful, ColumnChooser::of(doubtful).unwrap().column_map()), "a 0s 2s");
+    let misspelt = "name,arival,length\na,1,2\n";
+    assert_eq!(tasks(misspelt, ColumnChooser::of(misspelt).unwrap().column_map()), "a 0s 2s");
 }
 
 #[test]

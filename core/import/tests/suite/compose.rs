@@ -1,4 +1,4 @@
-//! Compose files as people have them: each rule with a small file and its right value, and some whole applications.
+//! Tests of the Compose importer: a small file for each rule, and some whole applications.
 
 mod applications;
 mod deploy;
@@ -12,16 +12,16 @@ use switchyard_scenario::{Scenario, ScenarioError, ServiceSpec};
 use switchyard_world::view::View;
 use switchyard_world::world::World;
 
-/// A file by its path, and its text.
+/// A file's path and contents.
 type File<'a> = (&'a str, &'a str);
 
-/// What became of a file.
+/// An import result, with helpers for assertions.
 struct Opened(Imported);
 
-/// What becomes of the first file, the others being beside it.
+/// Imports the first of `files`, and makes the others available to it.
 fn open(files: &[File]) -> Result<Imported, ScenarioError> {
-    let beside = |path: &str| files[1..].iter().find(|file| file.0 == path).map(|file| file.1.as_bytes().to_vec());
-    open_beside(None, files[0].0, files[0].1.as_bytes(), &beside)
+    let loader = |path: &str| files[1..].iter().find(|file| file.0 == path).map(|file| file.1.as_bytes().to_vec());
+    open_beside(None, files[0].0, files[0].1.as_bytes(), &loader)
 }
 
 #[track_caller]
@@ -38,7 +38,7 @@ fn read(text: &str) -> Opened {
 }
 
 #[track_caller]
-fn refused(files: &[File], expected: &str) {
+/*>>assert_rejected*/ fn refused(files: &[File], expected: &str) {
     match open(files) {
         Ok(imported) => panic!("this was taken: {imported:?}"),
         Err(error) => assert_eq!(error.to_string(), expected, "\n{}", files[0].1),
@@ -52,40 +52,40 @@ impl Opened {
         services.iter().find(|service| service.name == name).unwrap_or_else(|| panic!("there is no {name}"))
     }
 
-    /// The services that another one waits for.
+    /// Returns the names of the services that the service `name` depends on.
     #[track_caller]
-    fn needs(&self, name: &str) -> Vec<&str> {
+    /*>>dependencies*/ fn needs(&self, name: &str) -> Vec<&str> {
         self.service(name).depends_on.keys().map(String::as_str).collect()
     }
 
-    /// The names of all services.
+    /// Returns the names of all services.
     fn names(&self) -> Vec<&str> {
         self.0.scenario.services.iter().map(|service| service.name.as_str()).collect()
     }
 
     #[track_caller]
-    fn tells(&self, part: &str) {
+    /*>>expect_note*/ fn tells(&self, part: &str) {
         assert!(self.0.ignored.iter().any(|note| note.contains(part)), "{part:?} is not in {:#?}", self.0.ignored);
     }
 
     #[track_caller]
-    fn tells_nothing_of(&self, part: &str) {
+    /*>>expect_no_note*/ fn tells_nothing_of(&self, part: &str) {
         assert!(!self.0.ignored.iter().any(|note| note.contains(part)), "{part:?} is in {:#?}", self.0.ignored);
     }
 
-    /// The end of a run with some values replaced.
+    /// Runs the scenario with `overrides` applied, and returns the final view.
     #[track_caller]
-    fn end(&self, sets: &[(&str, &str)]) -> View {
-        let mut world = World::new(&self.0.scenario.with(sets).unwrap()).unwrap();
+    /*>>run_to_end*/ fn end(&self, overrides: &[(&str, &str)]) -> View {
+        let mut world = World::new(&self.0.scenario.with(overrides).unwrap()).unwrap();
         world.run(Time::NEVER, &mut ());
         world.view()
     }
 
-    /// Every service at the end of a run: its containers that are ready or have completed.
+    /// Runs the scenario, and asserts each service's final number of ready or completed containers.
     #[track_caller]
-    fn ends(&self, expected: &[(&str, u16)]) {
+    /*>>expect_final_containers*/ fn ends(&self, expected: &[(&str, u16)]) {
         let view = self.end(&[]);
-        let found: Vec<_> = view.services.iter().map(|it| (it.name.as_str(), it.ready + it.completed)).collect();
+        let found: Vec<_> = view.services.iter().map(|service| (service.name.as_str(), service.ready + service.completed)).collect();
         assert_eq!(found, expected, "{:#?}", self.0.ignored);
     }
 }

@@ -1,4 +1,4 @@
-//! Other programs' files: the advice works, and files that only resemble them are accepted.
+//! Files of unsupported tools: the tables suggested by the errors can be imported, and files that only resemble those formats are accepted.
 
 use switchyard_import::{ForeignFile, open};
 

@@ -2,27 +2,27 @@
 
 use switchyard_import::{Format, Imported, open, open_as};
 
-/// `name<those before it`, one word each, in the order of the file.
-fn shown(imported: &Imported) -> String {
+/// Formats each task as `name<predecessors`, in file order.
+/*>>format_tasks*/ fn shown(imported: &Imported) -> String {
     let tasks = imported.scenario.workload.iter().flat_map(|source| &source.tasks);
     let task = |task: &switchyard_scenario::TaskSpec| {
-        let before = if task.after.is_empty() { String::new() } else { format!("<{}", task.after.join(",")) };
-        format!("{}{before}", task.name.as_deref().unwrap_or("?"))
+        let predecessors = if task.after.is_empty() { String::new() } else { format!("<{}", task.after.join(",")) };
+        format!("{}{predecessors}", task.name.as_deref().unwrap_or("?"))
     };
     tasks.map(task).collect::<Vec<_>>().join("; ")
 }
 
 #[track_caller]
-fn reads(text: &str, expected: &str) -> Vec<String> {
+/*>>assert_tasks*/ fn reads(text: &str, expected: &str) -> Vec<String> {
     let imported = open("graph.dot", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
     assert_eq!(shown(&imported), expected, "{text}");
     imported.ignored
 }
 
-/// Small graphs in the form of each tool, app being what needs lib.
+/// Checks a small graph in the style of each tool. In each, `app` depends on `lib`.
 #[test]
 fn arrows_point_as_their_tool_means_them() {
-    let after = [
+    let depends_on_graphs = [
         // Terraform up to 1.6, and since.
         "digraph {\n\tcompound = \"true\"\n\tnewrank = \"true\"\n\tsubgraph \"root\" {\n\"[root] app\" [label = \"app\"]\n\"[root] lib\" \
          [label = \"lib\"]\n\"[root] app\" -> \"[root] lib\"\n}}",
@@ -38,7 +38,7 @@ fn arrows_point_as_their_tool_means_them() {
         "digraph G { arrows=depends_on; app -> lib }",
         "digraph G { graph [arrows=\"depends on\"] app -> lib }",
     ];
-    for text in after {
+    for text in depends_on_graphs {
         reads(text, "app<lib; lib");
     }
     reads(
@@ -49,7 +49,7 @@ fn arrows_point_as_their_tool_means_them() {
         "digraph compile { \n\":jar\" -> \":classes\" [color=2];\n\":jar\" [shape=\"hexagon\"];\n}",
         ":jar<:classes; :classes",
     );
-    let before = [
+    let runs_before_graphs = [
         "digraph snakemake_dag {\n 0[label = \"app\"];\n 1[label = \"lib\"];\n 1 -> 0\n}",
         "digraph ninja {\nrankdir=\"LR\"\n\"0x1\" [label=\"app\"]\n\"0x2\" [label=\"lib\"]\n\"0x2\" -> \"0x1\" [label=\" link\"]\n}",
         "digraph G {\nn1[label=\"app\", color=\"red\"];\nn2[label=\"lib\", color=\"green\"];\nn2 -> n1 ; \n}",
@@ -57,13 +57,13 @@ fn arrows_point_as_their_tool_means_them() {
         "digraph G {\n    concentrate = true;\n\n    node [style=filled];\n    app [label=\"app\"];\n    lib -> app [weight=2];\n}",
         "digraph G { rankdir=RL; arrows=runs_before; app; lib -> app }",
     ];
-    for text in before {
+    for text in runs_before_graphs {
         assert_eq!(reads(text, "app<lib; lib"), [""; 0], "{text}");
     }
 }
 
 #[test]
-fn a_graph_of_no_known_tool_says_how_its_arrows_are_read() {
+fn a_graph_from_an_unknown_tool_gets_a_note_on_edge_direction() {
     let text = "digraph { a -> b }";
     let notes = reads(text, "a; b<a");
     assert!(notes[0].contains("arrows=depends_on"), "{notes:?}");

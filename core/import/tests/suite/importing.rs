@@ -1,11 +1,11 @@
-//! Importing workloads: what is found in a file, and what is wrong with a bad one.
+//! Importing workload logs and tables, and the errors for invalid files.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_import::open;
 use switchyard_scenario::{Binding, Io, Scenario};
 
 #[track_caller]
-fn wrong(name: &str, bytes: &[u8], expected: &str) {
+/*>>assert_error*/ fn wrong(name: &str, bytes: &[u8], expected: &str) {
     match open(name, bytes) {
         Ok(imported) => panic!("this was taken: {imported:?}"),
         Err(error) => assert_eq!(error.to_string(), expected),
@@ -58,8 +58,8 @@ fn a_log_becomes_one_machine_and_a_class_for_each_queue() {
 
 #[test]
 fn the_time_that_a_job_asked_for_is_its_estimate() {
-    let asked = LOG.replace("1   0 -1 100  8 -1 2048 -1 -1", "1   0 -1 100  8 -1 2048 -1 600");
-    let scenario = open("toy.swf", asked.as_bytes()).unwrap().scenario;
+    let with_estimate = LOG.replace("1   0 -1 100  8 -1 2048 -1 -1", "1   0 -1 100  8 -1 2048 -1 600");
+    let scenario = open("toy.swf", with_estimate.as_bytes()).unwrap().scenario;
     assert_eq!(scenario.policies.predict.key(), "estimate");
     let estimates = scenario.workload.iter().map(|source| source.tasks[0].estimate);
     assert_eq!(estimates.collect::<Vec<_>>(), [Some(Duration::from_secs(600)), None]);
@@ -80,35 +80,35 @@ fn an_imported_scenario_reads_back_as_it_was_written() {
 }
 
 #[test]
-fn a_bad_log_is_refused_at_its_place() {
-    let with = |line: &str| format!("{LOG}{line}\n");
+fn an_invalid_log_is_rejected_with_its_position() {
+    let with_line = |line: &str| format!("{LOG}{line}\n");
     wrong(
         "x.swf",
-        with("5 40 -1 7").as_bytes(),
+        with_line("5 40 -1 7").as_bytes(),
         "line 11, column 10: the line ends after 4 of 18 columns: expected the allocated processors here",
     );
     wrong(
         "x.swf",
-        with("5 40 -1 seven 4 -1 -1 -1 -1 -1 1 4 1 -1 1 -1 -1 -1").as_bytes(),
+        with_line("5 40 -1 seven 4 -1 -1 -1 -1 -1 1 4 1 -1 1 -1 -1 -1").as_bytes(),
         "line 11, column 9, run time: \"seven\" where a number was expected",
     );
     wrong(
         "x.swf",
-        with("5 40 -1 -7 4 -1 -1 -1 -1 -1 1 4 1 -1 1 -1 -1 -1").as_bytes(),
+        with_line("5 40 -1 -7 4 -1 -1 -1 -1 -1 1 4 1 -1 1 -1 -1 -1").as_bytes(),
         "line 11, column 9, run time: -7 where a number from 0 up, or -1 for unknown, was expected",
     );
     wrong(
         "x.swf",
-        with("5 40 -1 NaN 4 -1 -1 -1 -1 -1 1 4 1 -1 1 -1 -1 -1").as_bytes(),
+        with_line("5 40 -1 NaN 4 -1 -1 -1 -1 -1 1 4 1 -1 1 -1 -1 -1").as_bytes(),
         "line 11, column 9, run time: \"NaN\" where a number was expected",
     );
     wrong(
         "x.swf",
-        with("5 40 -1 7 4 -1 -1 -1 -1 -1 1 4 1 -1 1 -1 -1 -1 -1").as_bytes(),
+        with_line("5 40 -1 7 4 -1 -1 -1 -1 -1 1 4 1 -1 1 -1 -1 -1 -1").as_bytes(),
         "line 11, column 48: more than 18 columns: \"-1\" is extra",
     );
     wrong("x.swf", b"; Version: 2.2\n", "there are no jobs in this file: expected lines of 18 numbers");
-    // Cut anywhere, the file is either refused or read without the job that was cut.
+    // A file truncated at any point must not panic: it is rejected or read without the incomplete job.
     for end in 0..LOG.len() {
         let _ = open("x.swf", &LOG.as_bytes()[..end]);
     }
@@ -122,7 +122,7 @@ T2,1.5s,250ms,batch,,,,,,
 ";
 
 #[test]
-fn a_table_tells_of_input_and_output() {
+fn a_table_can_specify_periodic_io() {
     let table = "arrival,length,io_every,io_length\n0,3,1,500ms\n0,3,0,7\n0,3,2,\n0,3,,\n";
     let scenario = open("tasks.csv", table.as_bytes()).unwrap().scenario;
     let ios: Vec<_> = scenario.workload[0].tasks.iter().map(|task| task.io).collect();
@@ -149,7 +149,7 @@ fn a_table_becomes_classes_of_tasks() {
 }
 
 #[test]
-fn a_bad_table_is_refused_at_its_place() {
+fn an_invalid_table_is_rejected_with_its_position() {
     wrong(
         "t.csv",
         b"arrival,lenght\n0,1\n",
@@ -171,7 +171,7 @@ fn a_bad_table_is_refused_at_its_place() {
 }
 
 #[test]
-fn files_are_known_by_content_too() {
+fn formats_are_detected_from_content() {
     assert!(open("log.txt", LOG.as_bytes()).is_ok());
     assert!(open("table.txt", TABLE.as_bytes()).is_ok());
     assert!(open("x", b"version: 1\nnodes: [{}]\n").is_ok());
@@ -184,7 +184,7 @@ fn files_are_known_by_content_too() {
 }
 
 #[test]
-fn what_is_no_text_is_refused_fast() {
+fn non_text_input_is_rejected_quickly() {
     wrong("x.swf", b"\x1f\x8b\x08\x00", "the gzip file is truncated");
     wrong("x.swf", b"PK\x03\x04", "the file is a zip archive: unpack it first");
     wrong(
@@ -198,7 +198,7 @@ fn what_is_no_text_is_refused_fast() {
         "expected UTF-8, found another encoding or binary data: save the file as UTF-8",
     );
     wrong("x.yaml", &vec![b'x'; 10_000_001], "the file has 11 MB: expected at most 10 MB");
-    // Printable garbage: bounded work, and an error whatever the name says.
+    // Printable garbage must fail in bounded time, whatever the file extension.
     let mut state = 1_u64;
     let mut garbage = Vec::with_capacity(9_999_999);
     while garbage.len() < 9_999_999 {

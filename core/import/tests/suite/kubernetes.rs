@@ -1,4 +1,4 @@
-//! Kubernetes files as people have them: each is run, and the result is a line for each service.
+//! Imports and runs realistic Kubernetes files, and checks where each service's containers end up.
 
 use crate::manifests::{end, service};
 use std::fmt::Write;
@@ -13,47 +13,47 @@ fn read(text: &str) -> Imported {
     imported
 }
 
-/// `web: w1 w2 -` for a service with containers on these nodes, and one that waits; `done` for one that has completed.
-fn told(scenario: &Scenario) -> String {
+/// Runs `scenario`, and returns one line per service with its containers' nodes, such as `web: - w1 w2`. A pending container is `-`, and a completed one is `done`.
+/*>>final_placement*/ fn told(scenario: &Scenario) -> String {
     let view = end(scenario);
     let mut lines = String::new();
-    for (place, service) in view.services.iter().enumerate() {
-        let own = view.containers.iter().filter(|container| container.service.index() == place);
-        let mut places: Vec<_> = own
+    for (index, service) in view.services.iter().enumerate() {
+        let containers = view.containers.iter().filter(|container| container.service.index() == index);
+        let mut nodes: Vec<_> = containers
             .map(|container| match (container.node, format!("{:?}", container.status).as_str()) {
                 (_, "Completed") => "done".to_owned(),
                 (Some(node), _) => view.workers[node.index()].name.to_string(),
                 (None, _) => "-".to_owned(),
             })
             .collect();
-        places.sort();
-        writeln!(lines, "{}: {}", service.name, places.join(" ")).unwrap();
+        nodes.sort();
+        writeln!(lines, "{}: {}", service.name, nodes.join(" ")).unwrap();
     }
     lines
 }
 
 #[track_caller]
-fn runs(text: &str, expected: &str) {
+/*>>assert_placement*/ fn runs(text: &str, expected: &str) {
     assert_eq!(told(&read(text).scenario), expected, "\n{text}");
 }
 
-/// It runs so, and one of the notes says this.
+/// Asserts that the final placement is `expected`, and that an import note contains `note`.
 #[track_caller]
-fn notes(text: &str, expected: &str, note: &str) {
+/*>>assert_placement_and_note*/ fn notes(text: &str, expected: &str, note: &str) {
     let Imported { scenario, ignored } = read(text);
     assert_eq!(told(&scenario), expected, "\n{text}");
     assert!(ignored.iter().any(|line| line.contains(note)), "{note}: {ignored:#?}");
 }
 
 #[track_caller]
-fn refused(name: &str, text: &str, expected: &str) {
+/*>>assert_rejected*/ fn refused(name: &str, text: &str, expected: &str) {
     match open(name, text.as_bytes()) {
         Ok(imported) => panic!("this was taken: {imported:?}"),
         Err(error) => assert!(error.to_string().contains(expected), "{error}\n{text:.600}"),
     }
 }
 
-/// A Deployment with this many pods, and this in their spec before the containers.
+/// Returns a Deployment manifest. `spec` is inserted into the pod spec before the containers.
 fn deployment(name: &str, replicas: u32, spec: &str) -> String {
     format!(
         "apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: {name}}}\nspec:\n  replicas: {replicas}\n  \
@@ -62,26 +62,26 @@ fn deployment(name: &str, replicas: u32, spec: &str) -> String {
     )
 }
 
-fn node(name: &str, more: &str) -> String {
+fn node(name: &str, extra: &str) -> String {
     format!(
-        "apiVersion: v1\nkind: Node\nmetadata: {{name: {name}}}\n{more}status: {{allocatable: {{cpu: '4', memory: 8Gi}}}}\n---\n"
+        "apiVersion: v1\nkind: Node\nmetadata: {{name: {name}}}\n{extra}status: {{allocatable: {{cpu: '4', memory: 8Gi}}}}\n---\n"
     )
 }
 
 #[test]
-fn made_up_machines_have_the_labels_that_are_asked_for() {
-    let with = |spec: &str| deployment("web", 2, spec);
+fn generated_machines_have_the_required_labels() {
+    let with_spec = |spec: &str| deployment("web", 2, spec);
     let affinity = |terms: &str| {
-        with(&format!(
+        with_spec(&format!(
             "affinity: {{nodeAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: {{nodeSelectorTerms: [{terms}]}}}}}}, "
         ))
     };
     let expression = |text: &str| affinity(&format!("{{matchExpressions: [{text}]}}"));
     for text in [
-        with("nodeSelector: {kubernetes.io/os: linux}, "),
-        with("nodeSelector: {beta.kubernetes.io/arch: amd64}, "),
-        with("nodeSelector: {kubernetes.io/arch: arm64, disktype: ssd}, "),
-        with("nodeSelector: {node-role.kubernetes.io/worker: ''}, "),
+        with_spec("nodeSelector: {kubernetes.io/os: linux}, "),
+        with_spec("nodeSelector: {beta.kubernetes.io/arch: amd64}, "),
+        with_spec("nodeSelector: {kubernetes.io/arch: arm64, disktype: ssd}, "),
+        with_spec("nodeSelector: {node-role.kubernetes.io/worker: ''}, "),
         expression("{key: kubernetes.io/os, operator: In, values: [linux]}"),
         expression("{key: kubernetes.io/os, operator: NotIn, values: [linux]}"),
         expression("{key: gpu, operator: Exists}, {key: spot, operator: DoesNotExist}"),
@@ -90,24 +90,24 @@ fn made_up_machines_have_the_labels_that_are_asked_for() {
         affinity(
             "{matchExpressions: [{key: a, operator: In, values: [x]}]}, {matchExpressions: [{key: b, operator: Exists}]}",
         ),
-        with(
+        with_spec(
             "topologySpreadConstraints: [{maxSkew: 1, topologyKey: rack, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}], ",
         ),
-        with(
+        with_spec(
             "topologySpreadConstraints: [{maxSkew: 1, topologyKey: failure-domain.beta.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}], ",
         ),
     ] {
         runs(&text, "web: w1 w2\n");
     }
-    notes(&with("nodeSelector: {pool: a}, "), "web: w1 w2\n", "made up with what the file asks for: pool=a");
+    notes(&with_spec("nodeSelector: {pool: a}, "), "web: w1 w2\n", "made up with what the file asks for: pool=a");
     let zones = "topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}], ";
-    notes(&with(zones), "web: w1 w2\n", "topology.kubernetes.io/zone=zone-1|zone-2|zone-3");
-    runs(&with("nodeName: worker-7, "), "web: worker-7 worker-7\n");
+    notes(&with_spec(zones), "web: w1 w2\n", "topology.kubernetes.io/zone=zone-1|zone-2|zone-3");
+    runs(&with_spec("nodeName: worker-7, "), "web: worker-7 worker-7\n");
 }
 
 /// Labels that exclude each other are on different machines.
 #[test]
-fn pools_are_machines_of_their_own() {
+fn conflicting_selectors_get_separate_machines() {
     let pool = |name: &str| deployment(name, 2, &format!("nodeSelector: {{pool: {name}}}, "));
     runs(&(pool("a") + &pool("b")), "a: w1 w2\nb: w4 w5\n");
     let windows = deployment("iis", 1, "nodeSelector: {kubernetes.io/os: windows}, ");
@@ -115,26 +115,26 @@ fn pools_are_machines_of_their_own() {
     runs(&(windows + &linux), "iis: w1\nweb: w4\n");
 }
 
-/// There are as many machines as pods that keep away from each other.
+/// Enough machines are generated for pods with anti-affinity to each other.
 #[test]
-fn pods_that_keep_apart_find_as_many_machines() {
-    let apart = |topology: &str| {
+fn anti_affinity_gets_enough_machines() {
+    let anti_affinity = |topology: &str| {
         format!(
             "affinity: {{podAntiAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: [{{topologyKey: {topology}, labelSelector: {{matchLabels: {{app: db}}}}}}]}}}}, "
         )
     };
     for topology in ["kubernetes.io/hostname", "topology.kubernetes.io/zone"] {
-        runs(&deployment("db", 5, &apart(topology)), "db: w1 w2 w3 w4 w5\n");
+        runs(&deployment("db", 5, &anti_affinity(topology)), "db: w1 w2 w3 w4 w5\n");
     }
     let ports = deployment("proxy", 4, "").replace("image: x", "image: x, ports: [{containerPort: 80, hostPort: 80}]");
     runs(&ports, "proxy: w1 w2 w3 w4\n");
-    let near = "affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: cache}}}]}}, ";
-    notes(&deployment("web", 1, near), "web: w1\n", "web has an affinity to pods that are not in the file");
-    runs(&(deployment("cache", 1, "") + &deployment("web", 2, near)), "cache: w1\nweb: w1 w1\n");
+    let affinity = "affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: cache}}}]}}, ";
+    notes(&deployment("web", 1, affinity), "web: w1\n", "web has an affinity to pods that are not in the file");
+    runs(&(deployment("cache", 1, "") + &deployment("web", 2, affinity)), "cache: w1\nweb: w1 w1\n");
 }
 
 #[test]
-fn what_is_no_manifest_yet_is_called_by_its_name() {
+fn unrendered_sources_are_identified_in_the_error() {
     let helm = "this is a Helm template, not yet a manifest: `helm template CHART` renders it";
     for text in [
         "{{- if .Values.enabled }}\napiVersion: v1\nkind: Pod\nmetadata:\n  name: {{ .Release.Name }}\n{{- end }}\n",
@@ -172,9 +172,9 @@ fn what_is_no_manifest_yet_is_called_by_its_name() {
     );
 }
 
-/// Templates of other programs stand in manifests as text.
+/// A manifest may contain other programs' templates as string data.
 #[test]
-fn templates_in_texts_are_no_templates() {
+fn templates_in_string_data_are_accepted() {
     let alerts = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n  rules: |\n    {{ template \"slack\" . }} {{ $labels.pod }}\n---\n";
     runs(&(alerts.to_owned() + &deployment("web", 1, "")), "web: w1\n");
     refused("a.yaml", alerts, "there is nothing to run in this file");
@@ -199,63 +199,63 @@ fn objects_are_found_wherever_a_file_has_them() {
 }
 
 #[test]
-fn kinds_that_are_like_others_run_as_those() {
+fn third_party_kinds_run_like_their_built_in_equivalents() {
     let template = "template: {spec: {containers: [{image: x}]}}";
-    let of = |version: &str, kind: &str, spec: &str| {
+    let manifest = |version: &str, kind: &str, spec: &str| {
         format!("apiVersion: {version}\nkind: {kind}\nmetadata: {{name: a}}\nspec:\n{spec}\n")
     };
     runs(
-        &of(
+        &manifest(
             "argoproj.io/v1alpha1",
             "Rollout",
             &format!("  replicas: 2\n  strategy: {{canary: {{steps: [{{setWeight: 20}}]}}}}\n  {template}"),
         ),
         "a: w1 w2\n",
     );
-    runs(&of("apps.kruise.io/v1alpha1", "CloneSet", &format!("  replicas: 2\n  {template}")), "a: w1 w2\n");
+    runs(&manifest("apps.kruise.io/v1alpha1", "CloneSet", &format!("  replicas: 2\n  {template}")), "a: w1 w2\n");
     let scaled = "  template:\n    metadata: {annotations: {autoscaling.knative.dev/min-scale: '2'}}\n    spec: {containerConcurrency: 5, containers: [{image: x}]}";
-    runs(&of("serving.knative.dev/v1", "Service", scaled), "a: w1 w2\n");
+    runs(&manifest("serving.knative.dev/v1", "Service", scaled), "a: w1 w2\n");
     let tasks = format!(
         "  minAvailable: 3\n  schedulerName: volcano\n  tasks:\n  - {{name: ps, replicas: 1, {template}}}\n  - {{name: worker, replicas: 2, {template}}}"
     );
     notes(
-        &of("batch.volcano.sh/v1alpha1", "Job", &tasks),
+        &manifest("batch.volcano.sh/v1alpha1", "Job", &tasks),
         "a-ps: done\na-worker: done done\n",
         "the Volcano job a start one by one",
     );
     let roles = format!(
         "  pytorchReplicaSpecs:\n    Master: {{replicas: 1, {template}}}\n    Worker: {{replicas: 2, {template}}}"
     );
-    runs(&of("kubeflow.org/v1", "PyTorchJob", &roles), "a-master: done\na-worker: done done\n");
+    runs(&manifest("kubeflow.org/v1", "PyTorchJob", &roles), "a-master: done\na-worker: done done\n");
     let jobs = "  replicatedJobs:\n  - {name: work, replicas: 2, template: {spec: {template: {spec: {restartPolicy: Never, containers: [{image: x}]}}}}}";
-    runs(&of("jobset.x-k8s.io/v1alpha2", "JobSet", jobs), "a-work: done done\n");
+    runs(&manifest("jobset.x-k8s.io/v1alpha2", "JobSet", jobs), "a-work: done done\n");
     let schedule = "  schedule: '*/5 * * * *'\n  jobTemplate: {spec: {template: {spec: {restartPolicy: OnFailure, containers: [{image: x}]}}}}";
-    notes(&of("batch/v1", "CronJob", schedule), "a: done\n", "the CronJob a runs once, when the run begins");
-    runs(&of("batch/v1", "CronJob", &format!("{schedule}\n  suspend: true")), "a: \n");
+    notes(&manifest("batch/v1", "CronJob", schedule), "a: done\n", "the CronJob a runs once, when the run begins");
+    runs(&manifest("batch/v1", "CronJob", &format!("{schedule}\n  suspend: true")), "a: \n");
     notes(
-        &(of("example.org/v1", "Shop", "  size: 3") + "---\n" + &deployment("web", 1, "")),
+        &(manifest("example.org/v1", "Shop", "  size: 3") + "---\n" + &deployment("web", 1, "")),
         "web: w1\n",
         "not used: the kind Shop",
     );
 }
 
 #[test]
-fn a_suspended_job_says_why_it_has_no_pods() {
-    let of = |kind: &str, spec: &str| {
+fn a_suspended_job_has_no_pods_and_gets_a_note() {
+    let manifest = |kind: &str, spec: &str| {
         format!("apiVersion: kubeflow.org/v1\nkind: {kind}\nmetadata: {{name: a}}\nspec: {{{spec}}}\n")
     };
     let pod = "template: {spec: {restartPolicy: Never, containers: [{image: x}]}}";
-    notes(&of("Job", &format!("suspend: true, {pod}")), "a: \n", "a is suspended");
-    notes(&of("Job", &format!("parallelism: 0, {pod}")), "a: \n", "a has a parallelism of 0");
-    notes(&of("CronJob", &format!("suspend: true, jobTemplate: {{spec: {{{pod}}}}}")), "a: \n", "a is suspended");
+    notes(&manifest("Job", &format!("suspend: true, {pod}")), "a: \n", "a is suspended");
+    notes(&manifest("Job", &format!("parallelism: 0, {pod}")), "a: \n", "a has a parallelism of 0");
+    notes(&manifest("CronJob", &format!("suspend: true, jobTemplate: {{spec: {{{pod}}}}}")), "a: \n", "a is suspended");
     let roles = format!("runPolicy: {{suspend: true}}, tfReplicaSpecs: {{Worker: {{{pod}}}}}");
-    notes(&of("TFJob", &roles), "a-worker: \n", "a-worker is suspended");
-    // A JobSet fills in the policy that a Job has to name.
-    let unsaid = pod.replace("restartPolicy: Never, ", "");
-    let jobs = format!("replicatedJobs: [{{name: b, template: {{spec: {{{unsaid}}}}}}}]");
-    runs(&of("JobSet", &jobs), "a-b: done\n");
-    notes(&of("JobSet", &format!("suspend: true, {jobs}")), "a-b: \n", "a-b is suspended");
-    let error = open("k.yaml", of("Job", &unsaid).as_bytes()).unwrap_err();
+    notes(&manifest("TFJob", &roles), "a-worker: \n", "a-worker is suspended");
+    // A JobSet supplies the restart policy that a plain Job must specify.
+    let without_policy = pod.replace("restartPolicy: Never, ", "");
+    let jobs = format!("replicatedJobs: [{{name: b, template: {{spec: {{{without_policy}}}}}}}]");
+    runs(&manifest("JobSet", &jobs), "a-b: done\n");
+    notes(&manifest("JobSet", &format!("suspend: true, {jobs}")), "a-b: \n", "a-b is suspended");
+    let error = open("k.yaml", manifest("Job", &without_policy).as_bytes()).unwrap_err();
     assert!(error.message.starts_with("\"restartPolicy\" is missing"), "{error}");
 }
 
@@ -267,7 +267,7 @@ fn a_surge_may_be_more_than_all_pods() {
 }
 
 #[test]
-fn null_is_as_good_as_nothing() {
+fn null_fields_count_as_absent() {
     let text = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: a, labels: null, namespace: ''}\nspec:\n  replicas: null\n  strategy: {}\n  template:\n    metadata: {creationTimestamp: null}\n    spec: {nodeSelector: null, affinity: {}, tolerations: null, initContainers: null, volumes: null, containers: [{name: a, image: x, resources: {requests: null, limits: {cpu: null}}, env: null, readinessProbe: null}]}\nstatus: {}\n";
     runs(text, "a: w1\n");
     let generated = "apiVersion: batch/v1\nkind: Job\nmetadata: {generateName: migrate-}\nspec: {template: {spec: {restartPolicy: Never, containers: [{image: x}]}}}\n";
@@ -275,11 +275,11 @@ fn null_is_as_good_as_nothing() {
 }
 
 #[test]
-fn a_limit_range_fills_in_what_containers_do_not_say() {
+fn a_limit_range_supplies_default_requests() {
     let range = "apiVersion: v1\nkind: LimitRange\nmetadata: {name: r}\nspec:\n  limits:\n  - {type: Pod, max: {cpu: '8'}}\n  - {type: Container, default: {cpu: 500m}, defaultRequest: {cpu: 100m}, max: {memory: 1Gi}}\n---\n";
-    let said = deployment("said", 1, "").replace("image: x", "image: x, resources: {limits: {cpu: 50m, memory: 64Mi}}");
+    let explicit = deployment("said", 1, "").replace("image: x", "image: x, resources: {limits: {cpu: 50m, memory: 64Mi}}");
     let elsewhere = deployment("far", 1, "").replace("{name: far}", "{name: far, namespace: other}");
-    let scenario = read(&(deployment("web", 1, "") + &said + &elsewhere + range)).scenario;
+    let scenario = read(&(deployment("web", 1, "") + &explicit + &elsewhere + range)).scenario;
     let amounts = |name| (service(&scenario, name).requests.cpu, service(&scenario, name).requests.memory);
     assert_eq!(amounts("web"), (Some(0.1), Some(1_024.0)));
     assert_eq!(amounts("said"), (Some(0.05), Some(64.0)));
@@ -287,7 +287,7 @@ fn a_limit_range_fills_in_what_containers_do_not_say() {
 }
 
 #[test]
-fn an_autoscaler_says_how_few_pods_there_are() {
+fn an_autoscaler_sets_the_minimum_replicas() {
     let scaler = |target: &str| {
         format!(
             "apiVersion: autoscaling/v2\nkind: HorizontalPodAutoscaler\nmetadata: {{name: h}}\nspec: {{scaleTargetRef: {{kind: Deployment, name: {target}}}, minReplicas: 3, maxReplicas: 5}}\n---\n"
@@ -303,7 +303,7 @@ fn an_autoscaler_says_how_few_pods_there_are() {
 fn an_autoscaler_without_behavior_gets_a_note_on_upstreams_rule() {
     let hpa = "autoscaling/v2\nkind: HorizontalPodAutoscaler";
     let keda = "keda.sh/v1alpha1\nkind: ScaledObject";
-    for (kind, more, is_noted) in [
+    for (kind, extra, is_noted) in [
         (hpa, "", true),
         (hpa, ", behavior: null", true),
         (hpa, ", behavior: {}", false),
@@ -312,14 +312,14 @@ fn an_autoscaler_without_behavior_gets_a_note_on_upstreams_rule() {
         (keda, ", advanced: {horizontalPodAutoscalerConfig: {behavior: {}}}", false),
     ] {
         let scaler =
-            format!("apiVersion: {kind}\nmetadata: {{name: h}}\nspec: {{scaleTargetRef: {{name: web}}{more}}}\n---\n");
+            format!("apiVersion: {kind}\nmetadata: {{name: h}}\nspec: {{scaleTargetRef: {{name: web}}{extra}}}\n---\n");
         let notes = read(&(scaler + &deployment("web", 1, ""))).ignored;
-        assert_eq!(notes.iter().any(|note| note.contains("at most max(2n, 4)")), is_noted, "{kind}{more}");
+        assert_eq!(notes.iter().any(|note| note.contains("at most max(2n, 4)")), is_noted, "{kind}{extra}");
     }
 }
 
 #[test]
-fn graphics_processors_are_made_up_and_held() {
+fn generated_machines_have_the_requested_gpus() {
     let gpu = deployment("cuda", 6, "").replace("image: x", "image: x, resources: {limits: {nvidia.com/gpu: 2}}");
     let Imported { scenario, ignored } = read(&gpu);
     assert_eq!(service(&scenario, "cuda").requests.extended, [("nvidia.com/gpu".to_owned(), 2)].into());
@@ -327,7 +327,7 @@ fn graphics_processors_are_made_up_and_held() {
     assert!(ignored.iter().any(|line| line.contains("nvidia.com/gpu")), "{ignored:?}");
 }
 
-/// What pods are given that say nothing: by the scheduler, the kubelet and the controllers.
+/// Pods get the defaults of the scheduler, the kubelet and the controllers.
 #[test]
 fn defaults_are_those_of_kubernetes() {
     let text = deployment("web", 1, "")
@@ -358,28 +358,28 @@ fn defaults_are_those_of_kubernetes() {
     assert_eq!(scenario.nodes[0].labels["kubernetes.io/os"], "linux");
 }
 
-/// A selector of pods is about those of its own namespace, unless it names others.
+/// A pod selector applies to its own namespace, unless it lists others.
 #[test]
-fn namespaces_are_told_apart() {
-    let of = |name: &str, namespace: &str, spec: &str| {
+fn selectors_respect_namespaces() {
+    let manifest = |name: &str, namespace: &str, spec: &str| {
         deployment(name, 1, spec)
             .replace("metadata: {name:", &format!("metadata: {{namespace: {namespace}, name:"))
             .replace(&format!("app: {name}"), "app: same")
     };
-    let apart = |more: &str| {
+    let anti_affinity = |extra: &str| {
         format!(
-            "affinity: {{podAntiAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: [{{topologyKey: kubernetes.io/hostname, labelSelector: {{matchLabels: {{app: same}}}}{more}}}]}}}}, "
+            "affinity: {{podAntiAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: [{{topologyKey: kubernetes.io/hostname, labelSelector: {{matchLabels: {{app: same}}}}{extra}}}]}}}}, "
         )
     };
-    let only = node("only", "");
-    runs(&(of("a", "one", "") + &of("b", "two", &apart("")) + &only), "a: only\nb: only\n");
-    runs(&(of("a", "one", "") + &of("b", "two", &apart(", namespaces: [one]")) + &only), "a: only\nb: -\n");
-    runs(&(of("a", "one", "") + &of("b", "two", &apart(", namespaceSelector: {}")) + &only), "a: only\nb: -\n");
-    runs(&(of("a", "one", "") + &of("a", "two", "") + &only), "a: only\na (two): only\n");
+    let single_node = node("only", "");
+    runs(&(manifest("a", "one", "") + &manifest("b", "two", &anti_affinity("")) + &single_node), "a: only\nb: only\n");
+    runs(&(manifest("a", "one", "") + &manifest("b", "two", &anti_affinity(", namespaces: [one]")) + &single_node), "a: only\nb: -\n");
+    runs(&(manifest("a", "one", "") + &manifest("b", "two", &anti_affinity(", namespaceSelector: {}")) + &single_node), "a: only\nb: -\n");
+    runs(&(manifest("a", "one", "") + &manifest("a", "two", "") + &single_node), "a: only\na (two): only\n");
 }
 
-/// What `kubectl get -o yaml` prints of an object: its name, what made it, and what it is.
-fn owned(kind: &str, name: &str, labels: &str, owner: &str, rest: &str) -> String {
+/// Returns a List item like those of `kubectl get -o yaml`. `owner` is `"Kind name"` or empty, and `rest` holds the spec and status.
+/*>>list_item*/ fn owned(kind: &str, name: &str, labels: &str, owner: &str, rest: &str) -> String {
     let owner = match owner.split_once(' ') {
         Some((kind, name)) => format!(", ownerReferences: [{{kind: {kind}, name: {name}, controller: true}}]"),
         None => String::new(),
@@ -432,9 +432,9 @@ fn owners_and_what_they_own_are_one_service() {
     ];
     let Imported { scenario, ignored } = read(&list(&items));
     let placed: Vec<_> =
-        scenario.services.iter().map(|it| (it.name.as_str(), it.replicas, it.placed_on.join(" "))).collect();
+        scenario.services.iter().map(|spec| (spec.name.as_str(), spec.replicas, spec.placed_on.join(" "))).collect();
     let expected = [("web", 2, "b b"), ("backup", 0, ""), ("tool", 1, "a")];
-    assert_eq!(placed, expected.map(|(name, replicas, on)| (name, replicas, on.to_owned())));
+    assert_eq!(placed, expected.map(|(name, replicas, nodes)| (name, replicas, nodes.to_owned())));
     assert_eq!(service(&scenario, "web").requests.cpu, Some(1.0), "as the pods have it");
     assert!(
         ignored.iter().any(|line| line.contains("pods and jobs that have finished hold no room: 2")),
@@ -442,9 +442,9 @@ fn owners_and_what_they_own_are_one_service() {
     );
 }
 
-/// `kubectl get pods` alone: pods tell what made them, and where they are.
+/// The output of `kubectl get pods` is enough, since pods name their owners and nodes.
 #[test]
-fn pods_alone_are_put_together_by_what_made_them() {
+fn pods_without_their_controllers_are_grouped_by_owner() {
     let items = [
         pod("web-77-a", "pod-template-hash: '77'", "ReplicaSet web-77", "n1", "Running"),
         pod("web-88-b", "pod-template-hash: '88'", "ReplicaSet web-88", "n2", "Running"),
@@ -457,7 +457,7 @@ fn pods_alone_are_put_together_by_what_made_them() {
     ];
     let scenario = read(&list(&items)).scenario;
     let placed: Vec<_> =
-        scenario.services.iter().map(|it| (it.name.as_str(), it.kind, it.replicas, it.placed_on.join(" "))).collect();
+        scenario.services.iter().map(|spec| (spec.name.as_str(), spec.kind, spec.replicas, spec.placed_on.join(" "))).collect();
     let service = ServiceKind::Service;
     let daemon = ServiceKind::Daemon;
     let expected = [
@@ -466,12 +466,12 @@ fn pods_alone_are_put_together_by_what_made_them() {
         ("web", service, 3, "n1 n2"),
         ("db", service, 1, "n2"),
     ];
-    assert_eq!(placed, expected.map(|(name, kind, replicas, on)| (name, kind, replicas, on.to_owned())));
+    assert_eq!(placed, expected.map(|(name, kind, replicas, nodes)| (name, kind, replicas, nodes.to_owned())));
     let names: Vec<_> = scenario.nodes.iter().map(|node| node.name.as_deref().unwrap()).collect();
     assert_eq!(names, ["n1", "n2"]);
 }
 
-/// What says nothing about where pods run is left out of long texts, and errors are still told at their lines.
+/// Large files are pruned of fields that do not affect placement, and errors keep their line numbers.
 #[test]
 fn a_large_cluster_is_read_as_a_small_one() {
     let pod = |number: usize, cpu: &str| {
@@ -480,24 +480,24 @@ fn a_large_cluster_is_read_as_a_small_one() {
             number % 7
         )
     };
-    let all: String = (0..3_000).map(|number| pod(number, "100m")).collect();
+    let pods: String = (0..3_000).map(|number| pod(number, "100m")).collect();
     let list = |items: &str| format!("apiVersion: v1\nitems:\n{items}kind: List\n");
-    let scenario = open("k.yaml", list(&all).as_bytes()).unwrap().scenario;
+    let scenario = open("k.yaml", list(&pods).as_bytes()).unwrap().scenario;
     assert_eq!(scenario.services.len(), 1);
     assert_eq!(scenario.services[0].replicas, 3_000);
     assert_eq!(scenario.nodes.len(), 7);
     assert_eq!(scenario.services[0].requests.cpu, Some(0.1));
-    let wrong = pod(0, "100x") + &all;
-    refused("k.yaml", &list(&wrong), "line 27, column 16");
+    let invalid = pod(0, "100x") + &pods;
+    refused("k.yaml", &list(&invalid), "line 27, column 16");
 }
 
-/// After 50 s without a word from its node, and 300 s that pods tolerate that.
+/// Replacement happens after 50 s without a heartbeat plus the default toleration of 300 s.
 #[test]
 fn pods_of_a_lost_node_are_replaced_in_time() {
     let scenario = read(&deployment("web", 3, "")).scenario;
     let ready = |until: &str| {
-        let sets = [("script", "[{at: 60s, crash: w1}]"), ("until", until)];
-        end(&scenario.with(&sets).unwrap()).services[0].ready
+        let overrides = [("script", "[{at: 60s, crash: w1}]"), ("until", until)];
+        end(&scenario.with(&overrides).unwrap()).services[0].ready
     };
     assert_eq!([ready("300s"), ready("500s")], [2, 3]);
 }
@@ -523,18 +523,18 @@ fn a_class_that_never_preempts_waits() {
 }
 
 #[test]
-fn nodes_take_what_they_are_said_to_take() {
-    let three = node("a", "") + &node("b", "") + &node("c", "").replace("cpu: '4'", "cpu: '64', pods: '1'");
-    runs(&(deployment("web", 3, "") + &three), "web: a b c\n");
-    let few = node("a", "").replace("cpu: '4'", "cpu: '4', pods: '2'");
-    runs(&(deployment("web", 3, "") + &few), "web: - a a\n");
+fn pod_capacity_and_cordons_are_respected() {
+    let three_nodes = node("a", "") + &node("b", "") + &node("c", "").replace("cpu: '4'", "cpu: '64', pods: '1'");
+    runs(&(deployment("web", 3, "") + &three_nodes), "web: a b c\n");
+    let small_node = node("a", "").replace("cpu: '4'", "cpu: '4', pods: '2'");
+    runs(&(deployment("web", 3, "") + &small_node), "web: - a a\n");
     let agent = "apiVersion: apps/v1\nkind: DaemonSet\nmetadata: {name: agent}\nspec: {template: {metadata: {labels: {service: monitoring}}, spec: {containers: [{image: x}]}}}\n---\n";
-    runs(&(agent.to_owned() + &three), "agent: a b c\n");
-    let cordoned = three.replace("metadata: {name: b}\n", "metadata: {name: b}\nspec: {unschedulable: true}\n");
+    runs(&(agent.to_owned() + &three_nodes), "agent: a b c\n");
+    let cordoned = three_nodes.replace("metadata: {name: b}\n", "metadata: {name: b}\nspec: {unschedulable: true}\n");
     runs(&(deployment("web", 2, "") + &cordoned), "web: a c\n");
 }
 
-/// A pod pinned by its digest has a name of more than a hundred letters.
+/// An image pinned by its digest can have a name of more than 100 characters.
 #[test]
 fn images_may_have_long_names() {
     let image = format!("registry.example.org/{}/web:v1@sha256:{}", "team".repeat(20), "0123456789abcdef".repeat(4));
@@ -543,7 +543,7 @@ fn images_may_have_long_names() {
 
 /// A pod is ready when its readiness probe has passed; a liveness probe delays nothing.
 #[test]
-fn probes_do_each_their_own_part() {
+fn readiness_probes_delay_readiness_and_liveness_probes_do_not() {
     let time = |probe: &str| {
         let text = deployment("web", 1, "").replace("image: x", &format!("image: x, {probe}"));
         end(&read(&text).scenario).services[0].time_to_ready.unwrap()

@@ -11,7 +11,7 @@ fn read(log: &str) -> Imported {
     open("log.swf", log.as_bytes()).unwrap_or_else(|error| panic!("{error}"))
 }
 
-/// Name, arrival, work and processors of every task.
+/// Returns the name, arrival, work and processor count of every task.
 fn jobs(imported: &Imported) -> Vec<(&str, u64, u64, f64)> {
     let job = |task: &'_ TaskSpec| (task.arrival.0 / 1_000_000, task.work.0 / 1_000_000, task.cpu.unwrap_or(0.0));
     let tasks = imported.scenario.workload.iter().flat_map(|source| &source.tasks);
@@ -26,7 +26,7 @@ fn jobs(imported: &Imported) -> Vec<(&str, u64, u64, f64)> {
 }
 
 #[test]
-fn the_machine_is_as_large_as_the_header_says_however_it_says_it() {
+fn machine_size_is_read_from_any_header_spelling() {
     const JOB: &str = "1 0 -1 10 4 -1 -1 4 20 -1 1 1 1 -1 1 -1 -1 -1\n";
     for (header, processors) in [
         ("; MaxProcs: 128", 128.0),
@@ -52,7 +52,7 @@ fn the_machine_is_as_large_as_the_header_says_however_it_says_it() {
 
 #[test]
 fn a_job_that_never_started_holds_nothing_up() {
-    // Cancelled in the queue; failed there; cancelled while it ran; done within half a second.
+    // Jobs 2 and 3 were cancelled in the queue, 4 failed there, 5 was cancelled while running, and 6 took under half a second.
     let log = "\
 ; MaxProcs: 128
 1 0 0 1000 100 -1 -1 100 2000 -1 1 1 1 -1 1 -1 -1 -1
@@ -73,25 +73,25 @@ fn a_job_that_never_started_holds_nothing_up() {
 
 #[test]
 fn a_job_that_was_swapped_out_is_one_job() {
-    let told_in_whole = "\
+    let with_summary = "\
 1 0 5 300 8 -1 -1 8 900 -1 1 1 1 -1 1 -1 -1 -1
 1 0 5 100 8 -1 -1 8 900 -1 2 1 1 -1 1 -1 -1 -1
 1 -1 60 200 8 -1 -1 8 900 -1 3 1 1 -1 1 -1 -1 -1
 ";
-    let imported = read(told_in_whole);
+    let imported = read(with_summary);
     assert_eq!(jobs(&imported), [("J1", 0, 300, 8.0)]);
     assert_eq!(
         imported.ignored,
         ["2 of 3 jobs left out: partial executions (status 2 to 4) of jobs that have a summary line"]
     );
-    let in_parts_alone = told_in_whole.split_once('\n').unwrap().1;
-    let imported = read(&format!("{in_parts_alone}2 7 0 9 1 -1 -1 1 9 -1 4 1 1 -1 1 -1 -1 -1\n"));
+    let without_summary = with_summary.split_once('\n').unwrap().1;
+    let imported = read(&format!("{without_summary}2 7 0 9 1 -1 -1 1 9 -1 4 1 1 -1 1 -1 -1 -1\n"));
     assert_eq!(jobs(&imported), [("J1", 0, 300, 8.0), ("J2", 7, 9, 1.0)]);
     assert_eq!(imported.ignored, ["1 of 3 jobs added to an earlier partial execution, as the job has no summary line"]);
 }
 
 #[test]
-fn a_job_that_tells_little_runs_all_the_same() {
+fn a_job_with_unknown_fields_still_runs() {
     let log = "\
   3   50 -7 10 -1 -3 -1 -1 -1 -1 -1 -1 -1 -1 -1 -1 -1 -1
 \t1 2.5\t-1 1.5 -1 -1 -1 -1 -1 -1 -1 -1 -1 -1 -1 -1 -1 -1\r
@@ -132,39 +132,39 @@ fn jobs_that_are_submitted_together_keep_their_order() {
     assert_eq!(world.view().classes.iter().map(|class| class.name.as_str()).collect::<Vec<_>>().len(), 4);
 }
 
-/// A file as gzip makes it, with a name in its header.
-fn packed(text: &str) -> Vec<u8> {
+/// Compresses `text` with gzip, with a file name in the header.
+/*>>gzip*/ fn packed(text: &str) -> Vec<u8> {
     let mut file = flate2::GzBuilder::new().filename("log.swf").write(Vec::new(), flate2::Compression::default());
     std::io::Write::write_all(&mut file, text.as_bytes()).unwrap();
     file.finish().unwrap()
 }
 
 #[test]
-fn a_log_is_read_as_the_archive_packs_it() {
+fn gzipped_logs_are_read_and_corruption_is_reported() {
     let line = |id: usize| format!("{id} {id} -1 10 4 -1 -1 4 20 -1 1 1 1 -1 1 -1 -1 -1\n");
     let text: String = (1..=5_000).map(line).collect();
     let file = packed(&text);
     assert!(file.len() * 5 < text.len());
     let imported = open("log.swf.gz", &file).unwrap();
     assert_eq!(imported.scenario.workload[0].tasks.len(), 5_000);
-    // Members one after another, and what a tape is filled up with.
+    // Two gzip members, followed by tape padding.
     let twice = [&file[..], &packed(&line(9_999)), &[0; 512]].concat();
     assert_eq!(open("log", &twice).unwrap().scenario.workload[0].tasks.len(), 5_001);
     let scenario = "version: 1\nnodes: [{cpu: 3}]\n";
     assert_eq!(open("s.yaml.gz", &packed(scenario)).unwrap().scenario.nodes[0].cpu, 3.0);
-    let refused = |file: &[u8]| open("log.swf.gz", file).unwrap_err().to_string();
-    let damaged = |place: usize, change: fn(u8) -> u8| {
+    let error_for = |file: &[u8]| open("log.swf.gz", file).unwrap_err().to_string();
+    let damaged = |offset: usize, change: fn(u8) -> u8| {
         let mut damaged = file.clone();
-        damaged[place] = change(damaged[place]);
-        refused(&damaged)
+        damaged[offset] = change(damaged[offset]);
+        error_for(&damaged)
     };
-    // The data, the method, the type of the first block, the checksum.
+    // Corrupt, in turn, the data, the compression method, the first block's type and the checksum.
     assert!(!damaged(2_000, |byte| byte ^ 1).is_empty());
     assert!(damaged(2, |byte| byte | 1).ends_with("unknown compression method"));
     assert!(damaged(18, |byte| byte | 6).ends_with("is damaged"));
     assert!(damaged(file.len() - 5, |byte| !byte).ends_with("does not match"));
     assert!(open("log.swf.gz", &file[..1]).is_err());
-    for cut in [5, 12, 100, file.len() - 1] {
-        assert!(refused(&file[..cut]).ends_with("is truncated"), "{cut}");
+    for length in [5, 12, 100, file.len() - 1] {
+        assert!(error_for(&file[..length]).ends_with("is truncated"), "{length}");
     }
 }

@@ -18,14 +18,14 @@ fn read(name: &str, text: &str) -> Imported {
 }
 
 #[track_caller]
-fn wrong(name: &str, text: &str, expected: &str) {
+/*>>assert_error*/ fn wrong(name: &str, text: &str, expected: &str) {
     match open(name, text.as_bytes()) {
         Ok(imported) => panic!("this was taken: {imported:?}"),
         Err(error) => assert_eq!(error.to_string(), expected, "\n{text}"),
     }
 }
 
-pub fn end(scenario: &Scenario) -> View {
+/*>>run_to_end*/ pub fn end(scenario: &Scenario) -> View {
     let mut world = World::new(scenario).unwrap();
     world.run(Time::NEVER, &mut ());
     world.view()
@@ -84,8 +84,8 @@ fn a_compose_file_becomes_services() {
     let web = service(&scenario, "web");
     assert_eq!(web.image.name.as_str(), "nginx:1.25");
     assert_eq!(web.replicas, 3);
-    let needs = [("api".to_owned(), Condition::Healthy), ("migrate".to_owned(), Condition::Completed)];
-    assert_eq!(web.depends_on, needs.into());
+    let dependencies = [("api".to_owned(), Condition::Healthy), ("migrate".to_owned(), Condition::Completed)];
+    assert_eq!(web.depends_on, dependencies.into());
     assert_eq!(web.labels, [("tier".to_owned(), "edge".to_owned())].into(), "its own go before those merged in");
     assert_eq!(web.limits, Amounts { cpu: Some(0.5), memory: Some(50.0), ..Amounts::default() });
     assert_eq!(web.requests, Amounts { cpu: Some(0.25), memory: Some(20.0), ..Amounts::default() });
@@ -116,14 +116,14 @@ fn a_compose_file_becomes_services() {
     assert_eq!(service(&scenario, "migrate").kind, ServiceKind::Job);
     assert_eq!(service(&scenario, "debug").replicas, 0);
     assert_eq!(service(&scenario, "migrate").restart.policy, Some(RestartPolicy::Never));
-    for said in ["ports of a service", "networks of a service", "debug belongs to a profile", "extra is not defined"] {
-        assert!(ignored.iter().any(|line| line.contains(said)), "{said}: {ignored:?}");
+    for note in ["ports of a service", "networks of a service", "debug belongs to a profile", "extra is not defined"] {
+        assert!(ignored.iter().any(|line| line.contains(note)), "{note}: {ignored:?}");
     }
     assert!(!ignored.iter().any(|line| line.contains("x-defaults")), "{ignored:?}");
     assert!(scenario.notes.len() >= ignored.len());
     let view = end(&scenario.with(&[("nodes.0.labels", "{zone: a}")]).unwrap());
     assert_eq!(
-        view.services.iter().map(|it| (it.ready, it.completed)).collect::<Vec<_>>(),
+        view.services.iter().map(|service| (service.ready, service.completed)).collect::<Vec<_>>(),
         [(3, 0), (1, 0), (1, 0), (0, 1), (0, 0)]
     );
 }
@@ -146,66 +146,66 @@ fn a_service_may_extend_another() {
     let web = service(&scenario, "web");
     assert_eq!(web.image.name.as_str(), "y");
     assert_eq!(web.restart.policy, Some(RestartPolicy::Always));
-    let needs = [("cache".to_owned(), Condition::Healthy), ("db".to_owned(), Condition::Started)];
-    assert_eq!(web.depends_on, needs.into());
+    let dependencies = [("cache".to_owned(), Condition::Healthy), ("db".to_owned(), Condition::Started)];
+    assert_eq!(web.depends_on, dependencies.into());
     assert_eq!(web.labels, [("a", "1"), ("b", "3")].map(|(key, value)| (key.to_owned(), value.to_owned())).into());
     assert_eq!(web.health.as_ref().unwrap().retries, 7);
     assert!(service(&scenario, "cache").health.is_some(), "its image's");
     assert_eq!(service(&scenario, "base").restart.policy, Some(RestartPolicy::Never));
     assert_eq!(service(&scenario, "far").image.name, "thing (common.yml)");
-    for said in ["common.yml, which is not read", "cache has no healthcheck, so that of its image is assumed"] {
-        assert!(ignored.iter().any(|line| line.contains(said)), "{said}: {ignored:?}");
+    for note in ["common.yml, which is not read", "cache has no healthcheck, so that of its image is assumed"] {
+        assert!(ignored.iter().any(|line| line.contains(note)), "{note}: {ignored:?}");
     }
 }
 
 #[test]
-fn a_bad_compose_file_is_refused_at_its_place() {
-    let with = |rest: &str| format!("services:\n  web:\n    image: nginx\n{rest}");
+fn an_invalid_compose_file_is_rejected_with_its_position() {
+    let compose_with = |rest: &str| format!("services:\n  web:\n    image: nginx\n{rest}");
     wrong("compose.yaml", "services: {}\n", "there are no services in this file");
     wrong(
         "compose.yaml",
-        &with("    depends_on: [dbb]\n  database: {image: x}\n"),
+        &compose_with("    depends_on: [dbb]\n  database: {image: x}\n"),
         "line 4, column 18, services.web.depends_on.0: there is no service \"dbb\": they are database, web",
     );
     wrong(
         "compose.yaml",
-        &with("    depends_on: {web: {condition: service_helthy}}\n"),
+        &compose_with("    depends_on: {web: {condition: service_helthy}}\n"),
         "line 4, column 35, services.web.depends_on.web.condition: \"service_helthy\" is not known: expected one of \
          service_started, service_healthy, service_completed_successfully (did you mean \"service_healthy\"?)",
     );
     wrong(
         "compose.yaml",
-        &with("    depends_on: {db: {condition: service_healthy}}\n  db: {image: x, healthcheck: {disable: true}}\n"),
+        &compose_with("    depends_on: {db: {condition: service_healthy}}\n  db: {image: x, healthcheck: {disable: true}}\n"),
         "line 4, column 22, services.web.depends_on.db: the healthcheck of db is disabled, so it never becomes healthy",
     );
     wrong(
         "compose.yaml",
-        &with("    extends: a\n  a: {extends: {service: b}}\n  b: {extends: a}\n"),
+        &compose_with("    extends: a\n  a: {extends: {service: b}}\n  b: {extends: a}\n"),
         "line 6, column 16, services.web.extends: services extend each other: a → b → a",
     );
     wrong(
         "compose.yaml",
-        &with("    extends: {service: dbb}\n  dbs: {image: x}\n"),
+        &compose_with("    extends: {service: dbb}\n  dbs: {image: x}\n"),
         "line 4, column 14, services.web.extends: there is no service \"dbb\" (did you mean \"dbs\"?)",
     );
     wrong(
         "compose.yaml",
-        &with("    depends_on: [db]\n  db: {image: x, depends_on: [web]}\n"),
+        &compose_with("    depends_on: [db]\n  db: {image: x, depends_on: [web]}\n"),
         "line 4, column 17, services.web.depends_on: services wait for each other: web → db → web",
     );
     wrong(
         "compose.yaml",
-        &with("    healthcheck: {interval: 30}\n"),
+        &compose_with("    healthcheck: {interval: 30}\n"),
         "line 4, column 29, services.web.healthcheck.interval: 30 where a length of time such as 1m30s or 500ms was expected",
     );
     wrong(
         "compose.yaml",
-        &with("    deploy: {resources: {limits: {memory: 5Q}}}\n"),
+        &compose_with("    deploy: {resources: {limits: {memory: 5Q}}}\n"),
         "line 4, column 43, services.web.deploy.resources.limits.memory: there is no unit \"q\": expected one of b, k, m, g, t",
     );
     wrong(
         "compose.yaml",
-        &with("    deploy: {replicas: -1}\n"),
+        &compose_with("    deploy: {replicas: -1}\n"),
         "line 4, column 24, services.web.deploy.replicas: -1 where a whole number from 0 to 5000 was expected",
     );
     wrong(
@@ -334,8 +334,8 @@ fn a_manifest_becomes_services_and_nodes() {
     let lone = service(&scenario, "lone");
     assert_eq!(lone.affinity.node.required[0][0].values, ["a"]);
     assert_eq!(lone.restart.policy, Some(RestartPolicy::OnFailure));
-    for said in ["the kind Service", "init containers of web", "2 containers of a pod of web"] {
-        assert!(ignored.iter().any(|line| line.contains(said)), "{said}: {ignored:?}");
+    for note in ["the kind Service", "init containers of web", "2 containers of a pod of web"] {
+        assert!(ignored.iter().any(|line| line.contains(note)), "{note}: {ignored:?}");
     }
 }
 
@@ -350,7 +350,7 @@ fn flow_style_with_trailing_commas_and_json_are_read_too() {
     assert_eq!(read("anything", json).scenario.services.len(), 1);
 }
 
-/// A pod with this in its one container or its spec.
+/// Returns a Pod manifest, with `container` appended to its only container and `spec` to its spec.
 fn pod(container: &str, spec: &str) -> String {
     format!(
         "apiVersion: v1\nkind: Pod\nmetadata: {{name: a}}\nspec:\n  containers:\n  - {{image: x{container}}}\n{spec}"
@@ -358,7 +358,7 @@ fn pod(container: &str, spec: &str) -> String {
 }
 
 #[test]
-fn a_bad_manifest_is_refused_at_its_place() {
+fn an_invalid_manifest_is_rejected_with_its_position() {
     wrong(
         "k.yaml",
         &pod(", resources: {requests: {cpu: 100x}}", ""),
@@ -418,9 +418,9 @@ fn a_bad_manifest_is_refused_at_its_place() {
     );
 }
 
-/// What is wrong with the whole and not with one value still has a place: the object that it is about.
+/// An error found by validating the whole scenario is located at the object that it concerns.
 #[test]
-fn what_only_shows_in_the_end_is_told_at_the_object_it_is_about() {
+fn validation_errors_point_to_their_object() {
     wrong(
         "k.yaml",
         &format!("kind: ConfigMap\n---\n{}", pod(", resources: {requests: {cpu: 1e9}}", "")),
@@ -439,22 +439,22 @@ fn what_only_shows_in_the_end_is_told_at_the_object_it_is_about() {
 }
 
 #[test]
-fn many_edges_and_long_chains_end_soon() {
-    let many = |from: usize, to: usize| {
+fn many_edges_and_long_chains_parse_quickly() {
+    let bipartite = |from: usize, to: usize| {
         let right: Vec<_> = (0..to).map(|number| format!("b{number}")).collect();
         // All in one line.
         let row = |number| format!("a{number} -> {{{}}};", right.join(" "));
         format!("digraph {{{}}}", (0..from).map(row).collect::<String>())
     };
-    assert_eq!(open("g.dot", many(300, 300).as_bytes()).unwrap().scenario.workload[0].tasks.len(), 600);
-    let error = open("g.dot", many(1_050, 1_000).as_bytes()).unwrap_err().to_string();
+    assert_eq!(open("g.dot", bipartite(300, 300).as_bytes()).unwrap().scenario.workload[0].tasks.len(), 600);
+    let error = open("g.dot", bipartite(1_050, 1_000).as_bytes()).unwrap_err().to_string();
     assert!(error.contains("1000000"), "{error}");
     let chain: Vec<_> = (0..20_000).map(|number| format!("n{number}")).collect();
     assert!(open("g.dot", format!("digraph {{ {} }}", chain.join(" -> ")).as_bytes()).is_ok());
 }
 
 #[test]
-fn what_cannot_be_placed_waits_with_its_reason() {
+fn an_unschedulable_pod_stays_pending_with_a_reason() {
     let huge = read("k.yaml", &pod(", resources: {requests: {cpu: 900}}", "")).scenario;
     let small = huge.with(&[("nodes", "[{cpu: 2, count: 3, memory: 100}]")]).unwrap();
     let view = end(&small);
@@ -472,7 +472,7 @@ fn what_cannot_be_placed_waits_with_its_reason() {
     assert_eq!(view.containers[0].ruled_out[0].1, 3);
 }
 
-/// A budget is of its namespace's pods, and of none if it does not say which; so is what is told by a selector.
+/// A budget applies only within its namespace. A budget or affinity term without a selector matches no pods.
 #[test]
 fn a_missing_selector_selects_nothing() {
     let deployment = |name: &str, namespace: &str, spec: &str| {
@@ -489,13 +489,13 @@ fn a_missing_selector_selects_nothing() {
         + "kind: PodDisruptionBudget\nmetadata: {name: all, namespace: third}\nspec: {minAvailable: 1, selector: {}}\n---\n"
         + "kind: Node\nmetadata: {name: only}\n";
     let Imported { scenario, ignored } = read("k.yaml", &text);
-    let has: Vec<_> = scenario.services.iter().map(|service| service.budget.is_some()).collect();
-    assert_eq!(has, [true, false, true]);
+    let has_budget: Vec<_> = scenario.services.iter().map(|service| service.budget.is_some()).collect();
+    assert_eq!(has_budget, [true, false, true]);
     assert_eq!(end(&scenario).services[2].ready, 2, "both on the one node");
     assert!(ignored.iter().any(|line| line.contains("the budget none selects no pods")), "{ignored:?}");
 }
 
-/// A budget that asks for more than there are never lets a drain go on.
+/// A budget that requires more pods than exist blocks every eviction.
 #[test]
 fn a_budget_that_cannot_be_met_blocks_the_drain() {
     let text = "kind: Deployment\nmetadata: {name: d}\nspec: {replicas: 2, template: {metadata: {labels: {a: b}}, spec: {containers: [{image: x}]}}}\n---\nkind: PodDisruptionBudget\nmetadata: {name: p}\nspec: {minAvailable: 5, selector: {matchLabels: {a: b}}}\n";
@@ -515,7 +515,7 @@ fn a_budget_without_a_rule_lets_no_pod_go() {
 }
 
 #[test]
-fn deep_and_wide_files_end_in_an_error_and_soon() {
+fn deeply_nested_and_exponential_files_fail_quickly() {
     let mut chain = "kind: Pod\na0: &a0 [x]\n".to_owned();
     for level in 1..5_000 {
         chain += &format!("a{level}: &a{level} [*a{}]\n", level - 1);
@@ -524,19 +524,19 @@ fn deep_and_wide_files_end_in_an_error_and_soon() {
     assert!(error.contains("nested more than 64 deep") || error.contains("more than 512 entries"), "{error}");
     let nested = format!("kind: Pod\nx: {}{}\n", "[".repeat(5_000), "]".repeat(5_000));
     assert!(open("k.yaml", nested.as_bytes()).is_err());
-    let mut laughs = "services:\n  web: {image: x}\nx-0: &a0 [x, x, x, x, x, x, x, x, x, x]\n".to_owned();
+    let mut billion_laughs = "services:\n  web: {image: x}\nx-0: &a0 [x, x, x, x, x, x, x, x, x, x]\n".to_owned();
     for level in 1..40 {
-        laughs += &format!("x-{level}: &a{level} [{}]\n", vec![format!("*a{}", level - 1); 10].join(", "));
+        billion_laughs += &format!("x-{level}: &a{level} [{}]\n", vec![format!("*a{}", level - 1); 10].join(", "));
     }
-    let error = open("compose.yaml", laughs.as_bytes()).unwrap_err().to_string();
+    let error = open("compose.yaml", billion_laughs.as_bytes()).unwrap_err().to_string();
     assert!(error.contains("more than 6000000 values"), "{error}");
     let mut merges = "services:\n  web: {image: x}\nx-0: &a0 {k: v}\n".to_owned();
     for level in 1..200 {
         merges += &format!("x-{level}: &a{level}\n  <<: [{}]\n", vec![format!("*a{}", level - 1); 10].join(", "));
     }
     assert!(open("compose.yaml", merges.as_bytes()).is_ok(), "what says the same again adds nothing");
-    let itself = "services: &s\n  web: {image: x, labels: *s}\n";
-    assert!(open("compose.yaml", itself.as_bytes()).is_err());
+    let self_referential = "services: &s\n  web: {image: x, labels: *s}\n";
+    assert!(open("compose.yaml", self_referential.as_bytes()).is_err());
     let dot = format!("digraph {{ {} a {} }}", "{".repeat(5_000), "}".repeat(5_000));
     assert!(open("g.dot", dot.as_bytes()).unwrap_err().to_string().contains("nested more than 64 deep"));
 }
@@ -576,20 +576,20 @@ fn a_workflow_becomes_a_graph_of_tasks() {
 
 #[test]
 fn a_bad_workflow_is_refused() {
-    let with = |from: &str, to: &str| WORKFLOW.replace(from, to);
+    let replaced = |from: &str, to: &str| WORKFLOW.replace(from, to);
     wrong(
         "w.json",
-        &with("[\"b\", \"c\"]", "[\"z\"]"),
+        &replaced("[\"b\", \"c\"]", "[\"z\"]"),
         "line 1, column 51, workflow: \"a\" names \"z\", which is not a task",
     );
     wrong(
         "w.json",
-        &with("\"parents\": [], \"children\": [\"b\", \"c\"]", "\"parents\": [\"d\"], \"children\": [\"b\", \"c\"]"),
+        &replaced("\"parents\": [], \"children\": [\"b\", \"c\"]", "\"parents\": [\"d\"], \"children\": [\"b\", \"c\"]"),
         "a.after: tasks wait for each other: a after d after b after a",
     );
     wrong(
         "w.json",
-        &with("\"runtimeInSeconds\": 1.5", "\"runtimeInSeconds\": -1"),
+        &replaced("\"runtimeInSeconds\": 1.5", "\"runtimeInSeconds\": -1"),
         "line 9, column 47, workflow.execution.tasks.0.runtimeInSeconds: -1 where a number from 0 up was expected",
     );
     wrong(
@@ -619,7 +619,7 @@ fn a_graph_becomes_tasks() {
     assert_eq!(scenario.title, "the build");
     let tasks: Vec<_> =
         scenario.workload.iter().flat_map(|source| source.tasks.iter().map(move |task| (source, task))).collect();
-    let told: Vec<_> = tasks
+    let summaries: Vec<_> = tasks
         .iter()
         .map(|(source, task)| {
             format!("{} {} {} [{}]", source.class, task.name.as_deref().unwrap(), task.work, task.after.join(", "))
@@ -634,13 +634,13 @@ fn a_graph_becomes_tasks() {
         "tasks alone 1.5s []",
         "docs manual 500ms [compile_a]",
     ];
-    assert_eq!(told, expected);
+    assert_eq!(summaries, expected);
     assert_eq!(end(&scenario).tally.completed, 7);
     assert_eq!(read("x", GRAPH).scenario.workload.len(), 2, "known by its content too");
 }
 
 #[test]
-fn a_bad_graph_is_refused_at_its_place() {
+fn an_invalid_graph_is_rejected_with_its_position() {
     wrong("g.dot", "graph { a -- b }", "this graph is undirected: expected digraph, with arrows ->");
     wrong("g.dot", "digraph { a -- b }", "line 1, column 13: -- where an arrow -> was expected");
     wrong("g.dot", "digraph {\n a -> }", "line 2, column 7: } where a vertex was expected");

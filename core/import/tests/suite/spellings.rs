@@ -1,4 +1,4 @@
-//! The same file, saved and typed in the ways in which people and their programs do it, is the same scenario.
+//! A file imports to the same scenario regardless of its encoding, line endings and spelling.
 
 use switchyard_import::open;
 use switchyard_scenario::Scenario;
@@ -26,17 +26,17 @@ fn scenario(name: &str, bytes: &[u8]) -> Scenario {
 
 #[test]
 fn the_encoding_and_the_line_ends_of_a_file_make_no_difference() {
-    let wide = |text: &str, unit: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(unit).collect::<Vec<u8>>();
+    let utf16 = |text: &str, unit: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(unit).collect::<Vec<u8>>();
     for (name, text) in FILES {
         let expected = scenario(name, text.as_bytes());
-        let marked = format!("\u{feff}{text}");
-        let all = [
-            marked.clone().into_bytes(),
-            wide(&marked, u16::to_le_bytes),
-            wide(&marked, u16::to_be_bytes),
-            wide(text, u16::to_le_bytes),
-            wide(text, u16::to_be_bytes),
-            text.chars().map(|letter| u8::try_from(u32::from(letter)).unwrap()).collect(),
+        let with_bom = format!("\u{feff}{text}");
+        let variants = [
+            with_bom.clone().into_bytes(),
+            utf16(&with_bom, u16::to_le_bytes),
+            utf16(&with_bom, u16::to_be_bytes),
+            utf16(text, u16::to_le_bytes),
+            utf16(text, u16::to_be_bytes),
+            text.chars().map(|ch| u8::try_from(u32::from(ch)).unwrap()).collect(),
             text.replace('\n', "\r\n").into_bytes(),
             text.replace('\n', "\r").into_bytes(),
             text.trim_end().as_bytes().to_vec(),
@@ -44,7 +44,7 @@ fn the_encoding_and_the_line_ends_of_a_file_make_no_difference() {
             format!("{text}\u{1a}").into_bytes(),
             format!("```\n{text}```\n").into_bytes(),
         ];
-        for bytes in all {
+        for bytes in variants {
             assert_eq!(scenario(name, &bytes), expected, "{name}: {:?}", String::from_utf8_lossy(&bytes));
         }
     }
@@ -73,13 +73,13 @@ fn yaml_is_read_as_people_write_it() {
     }
     let bracket = "version: 1\nnodes: [\n  {name: A}\n]\n";
     assert_eq!(Scenario::parse(bracket).unwrap().nodes.len(), 1);
-    let told = Scenario::parse("version: 1\nnodes:\n    - name: A\n\t  cpu: 4\n").unwrap_err();
+    let error = Scenario::parse("version: 1\nnodes:\n    - name: A\n\t  cpu: 4\n").unwrap_err();
     let expected = "line 4, column 1, nodes.0: a tab indents this line, and others have blanks: indent all with blanks";
-    assert_eq!(told.to_string(), expected);
+    assert_eq!(error.to_string(), expected);
 }
 
 #[test]
-fn truths_and_names_are_taken_as_they_are_typed() {
+fn yes_no_booleans_and_numeric_names_are_accepted() {
     let run = |flag: &str| {
         let text =
             format!("version: 1\nuntil: 9\nnodes: [{{name: 1}}]\ncontrol: {{raft: {{nodes: 3, pre_vote: {flag}}}}}\n");
@@ -92,14 +92,14 @@ fn truths_and_names_are_taken_as_they_are_typed() {
 }
 
 #[test]
-fn letters_beyond_the_first_65536_may_be_pairs() {
+fn json_surrogate_pairs_are_decoded() {
     let text = br#"{"name":"a","workflow":{"tasks":[{"name":"\ud83d\ude80 go","runtimeInSeconds":"2","parents":[]}]}}"#;
     assert_eq!(scenario("w.json", text).workload[0].tasks[0].name.as_deref(), Some("🚀 go"));
 }
 
-/// Links are JSON, and a title may hold what YAML does not print.
+/// Share links use JSON, and a title may contain characters that YAML considers unprintable.
 #[test]
-fn json_may_hold_any_letter() {
+fn json_may_hold_any_character() {
     let plain = Scenario::parse("version: 1\nnodes: [{}]\n").unwrap();
     let odd = Scenario { title: "a\u{7f}\u{80}\u{feff}\u{ffff}b".to_owned(), ..plain };
     let json = serde_json::to_string(&odd).unwrap();

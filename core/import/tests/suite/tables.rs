@@ -1,4 +1,4 @@
-//! Tables of tasks as courses, simulators and spreadsheets write them: what is read, and what is said of the rest.
+//! Task tables from courses, simulators and spreadsheets: the imported tasks, and the notes on skipped input.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_import::{open, table};
@@ -6,17 +6,17 @@ use switchyard_scenario::TaskSpec;
 use switchyard_trace::trace::{EventKind, Trace};
 use switchyard_world::world::World;
 
-/// Each task as `name arrival length priority`, and the notes.
+/// Returns each task as `name arrival length priority`, and the notes.
 fn read(text: &str) -> (Vec<String>, Vec<String>) {
-    let read = table::read(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
-    let shown = |task: &TaskSpec| {
+    let parsed = table::read(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    let format_task = |task: &TaskSpec| {
         let priority = task.priority.map_or(String::new(), |priority| format!(" {priority}"));
         format!("{} {} {}{priority}", task.name.as_deref().unwrap_or("?"), task.arrival, task.work)
     };
-    (read.tasks.iter().map(shown).collect(), read.notes)
+    (parsed.tasks.iter().map(format_task).collect(), parsed.notes)
 }
 
-/// Every one of these is the table of P1 (0 s, 5 s, priority 2) and P2 (1 s, 2.5 s, priority 1), and nothing is left out.
+/// Each spelling must yield P1 (0 s, 5 s, priority 2) and P2 (1 s, 2.5 s, priority 1), without notes.
 #[test]
 fn one_table_in_every_spelling() {
     let spellings = [
@@ -54,7 +54,7 @@ fn one_table_in_every_spelling() {
 }
 
 #[test]
-fn what_is_no_task_is_passed_over_with_a_note() {
+fn rows_that_are_not_tasks_are_skipped_with_a_note() {
     let solved = "\
 Table 5.3: five processes,,,,\n\
 # from the exercise\n\
@@ -83,7 +83,7 @@ All times in ms,,,,\n";
 }
 
 #[track_caller]
-fn wrong(text: &str, expected: &str) {
+/*>>assert_error*/ fn wrong(text: &str, expected: &str) {
     match table::read(text) {
         Ok(table) => panic!("this was taken: {table:?}"),
         Err(error) => assert_eq!(error.to_string(), expected, "\n{text}"),
@@ -91,18 +91,18 @@ fn wrong(text: &str, expected: &str) {
 }
 
 #[test]
-fn a_table_without_its_header_is_told_the_line_that_it_lacks() {
-    let says = |line: &str| {
+fn a_missing_header_error_suggests_a_header() {
+    let suggestion = |line: &str| {
         format!(
             "line 1, column 1: the header row is missing: put a line that names the columns above this one, such as\n{line}"
         )
     };
-    wrong("1,0,5\n2,1,3\n", &says("name,arrival,length"));
-    wrong("P1;0;5;2\nP2;1;3;1\n", &says("name;arrival;length;priority"));
-    wrong("0,5\n1,3\n", &says("arrival,length"));
-    wrong("P1,5\nP2,3\n", &says("name,length"));
-    wrong("P1,0,5,batch\nP2,1,3,web\n", &says("name,arrival,length,class"));
-    // The line that is shown is one that works.
+    wrong("1,0,5\n2,1,3\n", &suggestion("name,arrival,length"));
+    wrong("P1;0;5;2\nP2;1;3;1\n", &suggestion("name;arrival;length;priority"));
+    wrong("0,5\n1,3\n", &suggestion("arrival,length"));
+    wrong("P1,5\nP2,3\n", &suggestion("name,length"));
+    wrong("P1,0,5,batch\nP2,1,3,web\n", &suggestion("name,arrival,length,class"));
+    // The suggested header works.
     assert_eq!(read("name,arrival,length\n1,0,5\n2,1,3\n").0, ["1 0s 5s", "2 1s 3s"]);
 }
 

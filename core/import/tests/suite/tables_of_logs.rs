@@ -13,16 +13,16 @@ fn imported(text: &str) -> Imported {
     imported
 }
 
-/// The tasks are these, each `name arrival length` with `xPROCESSORS`, and each of `notes` is part of a note.
+/// Asserts that the tasks, formatted as `name arrival length xPROCESSORS`, equal `expected`, and that each of `notes` occurs in an import note.
 #[track_caller]
-fn reads(text: &str, expected: &str, notes: &[&str]) -> Vec<TaskSpec> {
+/*>>assert_tasks*/ fn reads(text: &str, expected: &str, notes: &[&str]) -> Vec<TaskSpec> {
     let Imported { mut scenario, ignored } = imported(text);
-    let shown = |task: &TaskSpec| {
+    let format_task = |task: &TaskSpec| {
         let cpu = task.cpu.map_or(String::new(), |cpu| format!(" x{cpu}"));
         format!("{} {} {}{cpu}", task.name.as_deref().unwrap_or("?"), task.arrival, task.work)
     };
     let tasks = scenario.workload.swap_remove(0).tasks;
-    assert_eq!(tasks.iter().map(shown).collect::<Vec<_>>().join(", "), expected, "\n{text}");
+    assert_eq!(tasks.iter().map(format_task).collect::<Vec<_>>().join(", "), expected, "\n{text}");
     for note in notes {
         assert!(ignored.iter().any(|line| line.contains(note)), "{note}: {ignored:#?}");
     }
@@ -30,24 +30,24 @@ fn reads(text: &str, expected: &str, notes: &[&str]) -> Vec<TaskSpec> {
 }
 
 #[track_caller]
-fn refused(text: &str, expected: &str) {
+/*>>assert_rejected*/ fn refused(text: &str, expected: &str) {
     let error = open("jobs.txt", text.as_bytes()).unwrap_err().to_string();
     assert!(error.contains(expected), "{error}");
 }
 
-/// When the tasks of a run arrive, and when they start, in seconds.
+/// Runs `scenario`, and returns the tasks' arrival times and start times, in seconds.
 fn times(scenario: &Scenario) -> (Vec<f64>, Vec<f64>) {
     let mut world = World::new(scenario).unwrap();
     let mut trace = Trace::new(1_000);
     world.run(Time::NEVER, &mut trace);
-    let of = |is: fn(&EventKind) -> bool| {
-        trace.iter().filter(|event| is(&event.kind)).map(|event| event.at.as_secs_f64()).collect()
+    let times_of = |predicate: fn(&EventKind) -> bool| {
+        trace.iter().filter(|event| predicate(&event.kind)).map(|event| event.at.as_secs_f64()).collect()
     };
-    (of(|kind| matches!(kind, EventKind::TaskArrived { .. })), of(|kind| matches!(kind, EventKind::TaskStarted { .. })))
+    (times_of(|kind| matches!(kind, EventKind::TaskArrived { .. })), times_of(|kind| matches!(kind, EventKind::TaskStarted { .. })))
 }
 
 #[test]
-fn steps_are_no_jobs() {
+fn slurm_steps_are_not_imported_as_jobs() {
     let ids = "5 5.batch 5.extern 5.0 6_1 6_1.batch 6_1.12 7+0 7+0.0 7+1 7+1.interactive 8.3";
     let rows: String = ids.split(' ').map(|id| format!("{id}|00:01:00|2|\n")).collect();
     let jobs = "5 0s 60s x2, 6_1 0s 60s x2, 7+0 0s 60s x2, 7+1 0s 60s x2, 8.3 0s 60s x2";
@@ -57,7 +57,7 @@ fn steps_are_no_jobs() {
         "1 of 5 jobs came from a step whose job has no row",
     ];
     reads(&format!("JobID|Elapsed|NCPUS|\n{rows}"), jobs, &notes);
-    // A step has no user, and its row begins with a bar.
+    // A step has no user, so its row begins with `|`.
     reads("User|JobID|Elapsed\nann|5|00:01:00\n|5.batch|00:01:00\n", "5 0s 60s", &["includes its steps: 1"]);
     reads("JobName|Elapsed|NCPUS\nfit|00:01:00|1\nbatch|00:01:00|1\n", "fit 0s 60s x1", &["includes its steps: 1"]);
     reads("id,arrival,length\n1,0,5\n1.1,0,3\n", "1 0s 5s, 1.1 0s 3s", &[]);
@@ -101,8 +101,8 @@ fn resources_are_read_as_slurm_means_them() {
     assert_eq!(memory(reads(text, "1 0s 9s x8, 2 0s 9s x4, 3 0s 9s x1", &[])), [Some(8_192.0), Some(16_000.0), None]);
     let listed = "JobID|Elapsed|AllocTRES\n1|00:00:09|billing=6,cpu=6,mem=2G,node=1\n";
     assert_eq!(memory(reads(listed, "1 0s 9s x6", &[])), [Some(2_048.0)]);
-    let vast = "JobID|Elapsed|NNodes|ReqMem\n1|00:00:09|64|256Gn\n";
-    assert_eq!(memory(reads(vast, "1 0s 9s x64", &["memory is left out", "as many as \"NNodes\" says"])), [None]);
+    let oversized = "JobID|Elapsed|NNodes|ReqMem\n1|00:00:09|64|256Gn\n";
+    assert_eq!(memory(reads(oversized, "1 0s 9s x64", &["memory is left out", "as many as \"NNodes\" says"])), [None]);
     reads("JobID|CPUTime|Elapsed|ReqCPUS|AllocCPUS\n1|00:00:40|00:00:10|3|4\n", "1 0s 10s x4", &[]);
     reads("JobID|CPUTime|NCPUS\n1|00:00:40|4\n", "1 0s 10s x4", &["divided by its processors"]);
     let text = "JobID|ElapsedRaw|TimelimitRaw|Priority\n1|5|2|17\n2|5|2|4294901759\n";
@@ -156,7 +156,7 @@ fn arrivals_count_from_the_first_in_every_calendar() {
 }
 
 #[test]
-fn a_unit_may_be_said_in_several_ways() {
+fn time_units_can_be_given_in_several_ways() {
     reads("job,arrival,burst\na,8:00,1:30\n", "a 0s 5400s", &["\"8:00\" is read as hours and minutes"]);
     reads("job,arrival,burst\na,8:00,90\n", "a 0s 90s", &["the numbers of \"burst\" are seconds"]);
     reads("作业,提交时间,运行时间（分钟）\na,8:00,90\n", "a 0s 5400s", &[]);
@@ -210,7 +210,7 @@ fn periodic_tasks_recur_for_a_hyperperiod() {
 }
 
 #[test]
-fn rows_without_a_header_are_told_so_in_any_file() {
+fn a_missing_header_is_reported_in_a_text_file() {
     for text in ["A 0 5\nB 2 3\n", "A,0,5\n", "7|2026-03-01T10:00:00|00:30:00\n8|2026-03-01T10:05:00|00:10:00\n"] {
         refused(text, "the header row is missing");
     }
@@ -223,9 +223,9 @@ fn an_arrow_to_itself_is_left_out_and_a_cycle_names_its_task() {
     refused("digraph { a -> b -> a }", "a.after: tasks wait for each other: a after b after a");
 }
 
-/// Whether any note has these words.
-fn is_noted(text: &str, words: &str) -> bool {
-    imported(text).ignored.iter().any(|note| note.contains(words))
+/// Returns whether any import note for `text` contains `phrase`.
+fn is_noted(text: &str, phrase: &str) -> bool {
+    imported(text).ignored.iter().any(|note| note.contains(phrase))
 }
 
 #[test]
@@ -282,7 +282,7 @@ fn many_unused_columns_share_the_last_note() {
 }
 
 #[test]
-fn an_overloaded_periodic_set_is_told() {
+fn an_overloaded_periodic_set_gets_a_note() {
     assert!(is_noted("Task,WCET,Period,Deadline\nA,10,20,27\nB,6,10,15\n", "utilisation of 110 %"));
     assert!(is_noted("Task,WCET,Period\nA,1,2\nB,5.0001,10\n", "utilisation of 100.1 %"));
     assert!(!is_noted("Task,WCET,Period\nA,1,10\nB,2,10\nC,7,10\n", "utilisation"));

@@ -1,4 +1,4 @@
-//! Units that stand apart from their numbers, come from a program, or are named by the user.
+//! Time units that are separated from their numbers by spaces, implied by a program's log, or given by the user.
 
 use switchyard_import::table::{ColumnMap, Table, read, read_mapped};
 

@@ -6,7 +6,7 @@ use crate::table::number::NumberError;
 use crate::table::units::{attach_units, split_unit};
 use switchyard_scenario::{Bursts, ScenarioError};
 
-/// A burst such as `1:30` begins with minutes.
+/// The unit, in seconds, of the first number in a burst such as `1:30`.
 const MINUTE: f64 = 60.0;
 
 /// The bursts of a row, and how their units were found.

@@ -1,4 +1,4 @@
-//! Whole applications, written as people write them: every service gets as far as it should.
+//! Realistic Compose applications, in which every active service must become ready or complete.
 
 use super::{read, read_all};
 use switchyard_scenario::Condition;
@@ -119,9 +119,9 @@ volumes:
     opened.ends(&[proxy, web, ("worker", 4), ("migrate", 1), ("db", 1), ("cache", 1), adminer]);
     let view = opened.end(&[]);
     let times: Vec<_> = ["db", "migrate", "web"]
-        .map(|name| view.services.iter().find(|it| it.name == name).unwrap().time_to_ready.unwrap())
+        .map(|name| view.services.iter().find(|service| service.name == name).unwrap().time_to_ready.unwrap())
         .into();
-    assert!(times.is_sorted_by(|one, next| one < next), "one waits for the other: {times:?}");
+    assert!(times.is_sorted_by(|previous, next| previous < next), "one waits for the other: {times:?}");
 }
 
 #[test]

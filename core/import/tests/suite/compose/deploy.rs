@@ -19,24 +19,24 @@ fn limits_reserve_nothing() {
     assert_eq!(requests("both"), [Some(0.25), Some(64.0)]);
     assert_eq!(opened.service("none").limits, Amounts::default());
     let view = opened.end(&[("script", "[{at: 30s, crash: w1}]"), ("until", "300s")]);
-    assert_eq!(view.services.iter().map(|it| it.ready).collect::<Vec<_>>(), [3, 1, 1, 1], "two machines are enough");
+    assert_eq!(view.services.iter().map(|service| service.ready).collect::<Vec<_>>(), [3, 1, 1, 1], "two machines are enough");
 }
 
-/// The machines that the containers of each service are on, in the order of the services.
-fn places(opened: &Opened, sets: &[(&str, &str)]) -> Vec<Vec<String>> {
-    let view = opened.end(sets);
-    let on = |service| {
-        let nodes = view.containers.iter().filter(|it| it.service == service).filter_map(|it| it.node);
+/// Runs the scenario, and returns the node names of each service's containers, in service order.
+/*>>container_nodes*/ fn places(opened: &Opened, overrides: &[(&str, &str)]) -> Vec<Vec<String>> {
+    let view = opened.end(overrides);
+    let nodes_of = |service| {
+        let nodes = view.containers.iter().filter(|container| container.service == service).filter_map(|container| container.node);
         let mut names: Vec<_> =
             nodes.map(|id| view.workers.iter().find(|node| node.id == id).unwrap().name.clone()).collect();
         names.sort();
         names
     };
-    view.services.iter().map(|service| on(service.id)).collect()
+    view.services.iter().map(|service| nodes_of(service.id)).collect()
 }
 
 #[test]
-fn constraints_are_met_by_made_up_machines() {
+fn generated_machines_satisfy_constraints() {
     let opened = read(
         "services:
   a: {image: x, deploy: {placement: {constraints: ['node.role == worker', 'node.labels.zone==a']}}}
@@ -48,9 +48,9 @@ fn constraints_are_met_by_made_up_machines() {
     );
     opened.tells("machines are made up with what the file asks for");
     opened.ends(&[("a", 1), ("b", 1), ("c", 1), ("d", 1), ("e", 1)]);
-    let places = places(&opened, &[]);
-    assert_eq!(places[2], ["storage-1"]);
-    assert_ne!(places[0], places[1], "no machine is a worker and a manager");
+    let nodes = places(&opened, &[]);
+    assert_eq!(nodes[2], ["storage-1"]);
+    assert_ne!(nodes[0], nodes[1], "no machine is a worker and a manager");
 }
 
 #[test]
@@ -92,11 +92,11 @@ fn containers_are_replaced_one_by_one_and_stopped_first() {
 }
 
 #[test]
-fn no_node_has_more_containers_than_it_may() {
-    let one = read("services: {db: {image: x, deploy: {replicas: 5, placement: {max_replicas_per_node: 1}}}}");
-    assert_eq!(places(&one, &[])[0], ["w1", "w2", "w3", "w4", "w5"]);
-    let two = read("services: {db: {image: x, deploy: {replicas: 6, placement: {max_replicas_per_node: 2}}}}");
-    let crashed = places(&two, &[("script", "[{at: 30s, crash: w1}]"), ("until", "600s")]);
+fn max_replicas_per_node_is_enforced() {
+    let one_per_node = read("services: {db: {image: x, deploy: {replicas: 5, placement: {max_replicas_per_node: 1}}}}");
+    assert_eq!(places(&one_per_node, &[])[0], ["w1", "w2", "w3", "w4", "w5"]);
+    let two_per_node = read("services: {db: {image: x, deploy: {replicas: 6, placement: {max_replicas_per_node: 2}}}}");
+    let crashed = places(&two_per_node, &[("script", "[{at: 30s, crash: w1}]"), ("until", "600s")]);
     assert_eq!(crashed[0].iter().filter(|name| *name != "w1").collect::<Vec<_>>(), ["w2", "w2", "w3", "w3"]);
 }
 

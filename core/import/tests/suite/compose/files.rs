@@ -16,9 +16,9 @@ fn files_that_are_included_are_read() {
 
 #[test]
 fn a_file_may_do_nothing_but_include() {
-    let all = "include: [a/compose.yaml, ./b/compose.yaml]";
+    let root = "include: [a/compose.yaml, ./b/compose.yaml]";
     let opened = read_all(&[
-        ("docker-compose.yml", all),
+        ("docker-compose.yml", root),
         ("a/compose.yaml", "services: {a: {image: a}}"),
         ("b/compose.yaml", "services: {b: {image: b}}"),
     ]);
@@ -54,7 +54,7 @@ services: {web: {image: 'web:$TAG'}}",
 }
 
 #[test]
-fn what_a_file_says_of_an_included_service_goes_above() {
+fn the_including_file_overrides_an_included_service() {
     let opened = read_all(&[
         ("compose.yaml", "include: [db.yaml]\nservices: {db: {image: 'postgres:17'}}"),
         ("db.yaml", "services: {db: {image: 'postgres:16', restart: always}}"),
@@ -65,7 +65,7 @@ fn what_a_file_says_of_an_included_service_goes_above() {
 }
 
 #[test]
-fn without_the_other_file_what_is_there_runs() {
+fn a_missing_include_leaves_the_other_services_running() {
     let text = "include: [database.yaml, 'oci://example.org/app:1', /etc/compose.yaml]
 services:
   web: {image: nginx, depends_on: {db: {condition: service_healthy}, cache: {condition: service_started}}}
@@ -92,7 +92,7 @@ fn files_that_include_each_other_are_refused() {
 }
 
 #[test]
-fn however_many_files_are_named_it_ends_soon() {
+fn the_number_of_included_files_is_limited() {
     // Each file includes the next one twice.
     let name = |level: usize| format!("f{level}.yaml");
     let text = |level: usize| format!("include: [{0}, {0}]\nservices: {{s{level}: {{image: x}}}}", name(level + 1));
@@ -107,9 +107,9 @@ fn an_error_in_another_file_names_it() {
         &[("compose.yaml", "include: [db.yaml]"), ("db.yaml", "services:\n  db:\n    image: x\n    scale: many")],
         "db.yaml, line 4, column 12, services.db.scale: the text \"many\" where a whole number from 0 to 5000 was expected",
     );
-    let broken = open(&[("compose.yaml", "include: [db.yaml]"), ("db.yaml", "services: {")]).unwrap_err().to_string();
-    assert!(broken.starts_with("db.yaml, line "), "{broken}");
-    assert!(broken.contains("this is not YAML"), "{broken}");
+    let error = open(&[("compose.yaml", "include: [db.yaml]"), ("db.yaml", "services: {")]).unwrap_err().to_string();
+    assert!(error.starts_with("db.yaml, line "), "{error}");
+    assert!(error.contains("this is not YAML"), "{error}");
 }
 
 #[test]
@@ -159,7 +159,7 @@ fn a_service_may_extend_one_of_another_file() {
 }
 
 #[test]
-fn tags_say_how_parts_are_merged() {
+fn reset_and_override_tags_control_merging() {
     let opened = read_all(&[
         ("compose.yaml", "include: [{path: [base.yaml, over.yaml]}]"),
         (
@@ -185,24 +185,24 @@ fn tags_say_how_parts_are_merged() {
     assert_eq!(web.labels.len(), 1);
     assert_eq!(web.restart.policy, Some(RestartPolicy::Never));
     opened.tells_nothing_of("ports");
-    // In a file by itself they change nothing.
-    let alone = read("services: {web: {image: !override nginx, ports: !reset [], depends_on: !reset [db]}}");
-    assert_eq!(alone.service("web").image.name.as_str(), "nginx");
-    assert_eq!(alone.needs("web").len(), 0);
+    // In a single file, the tags have nothing to override.
+    let single_file = read("services: {web: {image: !override nginx, ports: !reset [], depends_on: !reset [db]}}");
+    assert_eq!(single_file.service("web").image.name.as_str(), "nginx");
+    assert_eq!(single_file.needs("web").len(), 0);
 }
 
 #[test]
-fn an_override_beside_goes_above() {
-    let over = ("docker-compose.override.yml", "services: {web: {scale: 2}, tool: {image: tool}}");
+fn an_override_file_applies_to_default_file_names() {
+    let override_file = ("docker-compose.override.yml", "services: {web: {scale: 2}, tool: {image: tool}}");
     let text = "services: {web: {image: web}}";
-    let opened = read_all(&[("docker-compose.yml", text), over]);
+    let opened = read_all(&[("docker-compose.yml", text), override_file]);
     opened.tells("docker-compose.override.yml was found too");
     opened.ends(&[("web", 2), ("tool", 1)]);
-    read_all(&[("production.yml", text), over]).ends(&[("web", 1)]);
+    read_all(&[("production.yml", text), override_file]).ends(&[("web", 1)]);
 }
 
 #[test]
-fn documents_of_one_file_go_above_each_other() {
+fn later_documents_override_earlier_ones() {
     let opened = read("services: {web: {image: a, scale: 2}}\n---\nservices: {web: {image: b}, db: {image: db}}\n");
     assert_eq!(opened.service("web").image.name.as_str(), "b");
     assert_eq!(opened.service("web").replicas, 2);
@@ -210,7 +210,7 @@ fn documents_of_one_file_go_above_each_other() {
 }
 
 #[test]
-fn merge_keys_and_anchors_are_followed_and_doubles_refused() {
+fn merge_keys_and_anchors_work_and_duplicate_keys_are_rejected() {
     let opened = read(
         "x-base: &base {restart: always, labels: {a: 1}}
 x-more: &more {restart: 'no', mem_reservation: 1g}

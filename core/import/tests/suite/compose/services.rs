@@ -21,7 +21,7 @@ fn during_the_start_period_checks_are_made_every_5_s() {
     assert_eq!(check("slow").start_interval, None);
     assert_eq!(check("quick").start_interval, Some(Duration::from_secs(2)));
     assert_eq!(check("db").unhealthy, Unhealthy::Mark);
-    let ready: Vec<_> = opened.end(&[]).services.iter().map(|it| it.time_to_ready.unwrap()).collect();
+    let ready: Vec<_> = opened.end(&[]).services.iter().map(|service| service.time_to_ready.unwrap()).collect();
     assert!(ready[0] < 8.0, "two fetched and started, five to the first check: {ready:?}");
     assert!((41.0..44.0).contains(&ready[1]), "{ready:?}");
     assert!(ready[2] < 5.0, "{ready:?}");
@@ -29,21 +29,21 @@ fn during_the_start_period_checks_are_made_every_5_s() {
 }
 
 #[test]
-fn a_container_that_fails_its_checks_is_marked_and_goes_on() {
+fn an_unhealthy_container_keeps_running() {
     let opened = read(
         "services:
   web: {image: nginx, restart: always, healthcheck: {test: curl, interval: 5s, timeout: 1s, retries: 2}}
 ",
     );
-    let sets = [("services.0.fails", "{after: {fixed: 20s}, how: hang, times: 1}"), ("until", "120s")];
-    let view = opened.end(&sets);
+    let overrides = [("services.0.fails", "{after: {fixed: 20s}, how: hang, times: 1}"), ("until", "120s")];
+    let view = opened.end(&overrides);
     assert_eq!(view.services[0].ready, 0);
     assert_eq!(view.services[0].restarts, 0);
     assert_eq!(view.services[0].started, 1);
 }
 
 #[test]
-fn zeros_of_a_check_mean_the_usual() {
+fn zero_health_check_settings_mean_the_defaults() {
     let opened = read("services: {web: {image: x, healthcheck: {test: x, interval: 0s, timeout: 0, retries: 0}}}");
     let check = opened.service("web").health.clone().unwrap();
     assert_eq!(check.interval, Duration::from_secs(30));
@@ -52,7 +52,7 @@ fn zeros_of_a_check_mean_the_usual() {
 }
 
 #[test]
-fn restarts_are_those_of_docker() {
+fn restart_policies_match_docker() {
     let opened = read(
         "services:
   a: {image: x}
@@ -82,15 +82,15 @@ fn restarts_are_those_of_docker() {
         (OnFailure, None),
         (Never, None),
     ];
-    let found: Vec<_> = opened.0.scenario.services.iter().map(|it| &it.restart).collect();
-    assert_eq!(found.iter().map(|it| (it.policy.unwrap(), it.retries)).collect::<Vec<_>>(), expected);
+    let found: Vec<_> = opened.0.scenario.services.iter().map(|service| &service.restart).collect();
+    assert_eq!(found.iter().map(|restart| (restart.policy.unwrap(), restart.retries)).collect::<Vec<_>>(), expected);
     let waits = [1, 2, 3, 10, 11, 50].map(|failures| found[4].delay(failures).0 / 1_000);
     assert_eq!(waits, [100, 200, 400, 51_200, 60_000, 60_000], "in milliseconds");
     assert_eq!(found[4].reset, Duration::from_secs(10));
 }
 
 #[test]
-fn a_container_that_fails_at_once_is_soon_there_again() {
+fn a_failing_container_restarts_quickly() {
     let opened = read("services: {web: {image: x, restart: always}}");
     let view = opened.end(&[("services.0.fails", "{after: {fixed: 50ms}, times: 3}"), ("until", "6s")]);
     assert_eq!(view.services[0].ready, 1, "after 0.1, 0.2 and 0.4 s");
@@ -98,7 +98,7 @@ fn a_container_that_fails_at_once_is_soon_there_again() {
 }
 
 #[test]
-fn long_names_and_digests_of_images_are_names() {
+fn long_image_names_and_digests_are_accepted() {
     let digest = "c4f1a0d0b8a95f5fbf52c5ae2a77d1e9e26d2b3e05dd2c4c0f8a59f3fb1bb8d7";
     let image = format!(
         "registry.eu-central-1.example.org:5000/platform/team/some-service/with-a-long-name:2025.11.3@sha256:{digest}"
@@ -168,7 +168,7 @@ fn a_profile_without_a_name_is_active_where_no_other_is() {
 }
 
 #[test]
-fn what_shares_volumes_or_a_network_comes_first() {
+fn shared_volumes_and_networks_imply_dependencies() {
     let opened = read(
         "version: '2.1'
 services:
@@ -208,7 +208,7 @@ redis:
 }
 
 #[test]
-fn what_says_nothing_of_scheduling_is_taken_and_told() {
+fn keys_unrelated_to_scheduling_are_accepted_with_a_note() {
     let opened = read(
         "services:
   web:
@@ -234,7 +234,7 @@ volumes: {data: }
 }
 
 #[test]
-fn what_others_wait_for_to_complete_is_a_job() {
+fn a_service_awaited_to_complete_becomes_a_job() {
     let opened = read(
         "services:
   web: {image: web, depends_on: {migrate: {condition: service_completed_successfully}}}

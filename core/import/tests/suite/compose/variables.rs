@@ -1,10 +1,10 @@
-//! Variables: what they become, where their values come from, and what is said of those without one.
+//! Compose variables: interpolation, `.env` files, and notes on unset variables.
 
 use super::{open, read, read_all, refused};
 use switchyard_scenario::RestartPolicy;
 
 #[test]
-fn a_variable_without_a_value_is_empty_and_named() {
+fn an_unset_variable_is_empty_and_reported() {
     let opened = read(
         "services:
   web:
@@ -55,7 +55,7 @@ fn numbers_and_truth_values_may_come_out_of_variables() {
 }
 
 #[test]
-fn values_come_from_the_env_file_beside() {
+fn values_come_from_the_env_file() {
     let text = "services:
   web: {image: 'nginx:${TAG:-latest}', restart: $WHEN, scale: '${WEB}'}
   db: {image: '${REGISTRY}/db:${TAG}', profiles: [data]}
@@ -77,7 +77,7 @@ COMPOSE_PROFILES=data,other
 }
 
 #[test]
-fn a_variable_that_must_be_set_is_told_with_its_message() {
+fn an_unset_required_variable_is_reported_with_its_message() {
     let text = "services: {db: {image: postgres, environment: {PASSWORD: '${PASSWORD:?choose one}'}}}";
     let opened = read(text);
     opened.tells("PASSWORD must have a value (\"choose one\"), and none is known here: it is empty");
@@ -88,7 +88,7 @@ fn a_variable_that_must_be_set_is_told_with_its_message() {
 #[test]
 fn an_image_that_is_a_variable_without_a_value_runs_under_the_name_of_its_service() {
     let opened = read("services: {app: {image: '${IMAGE}'}, api: {image: '${IMAGE}', build: .}}");
-    assert_eq!([opened.service("app"), opened.service("api")].map(|it| it.image.name.as_str()), ["app", "api (built)"]);
+    assert_eq!([opened.service("app"), opened.service("api")].map(|service| service.image.name.as_str()), ["app", "api (built)"]);
     opened.tells("not set, and so empty: IMAGE");
 }
 
@@ -99,7 +99,7 @@ fn the_name_of_the_project_is_a_variable_too() {
 }
 
 #[test]
-fn a_variable_with_a_wrong_value_is_refused_where_it_stands() {
+fn an_invalid_value_is_reported_where_the_variable_is_used() {
     refused(
         &[("compose.yaml", "services:\n  web: {image: x, scale: '$N'}"), (".env", "N=many")],
         "line 2, column 26, services.web.scale: the text \"many\" where a whole number from 0 to 5000 was expected",
@@ -107,13 +107,13 @@ fn a_variable_with_a_wrong_value_is_refused_where_it_stands() {
 }
 
 #[test]
-fn a_line_of_an_env_file_that_sets_nothing_is_told() {
+fn an_invalid_env_line_is_reported() {
     let opened = read_all(&[("compose.yaml", "services: {web: {image: x}}"), (".env", "A=1\nwhat is this?\n")]);
     opened.tells("line 2 of .env is not NAME=value");
 }
 
 #[test]
-fn items_that_are_variables_without_a_value_are_none() {
+fn list_items_that_expand_to_nothing_are_removed() {
     let opened = read(
         "services:
   web: {image: '${REPOSITORY}:${TAG}', depends_on: ['$EXTRA', db], labels: ['${LABEL}', a=1], profiles: ['$WHEN']}
@@ -126,7 +126,7 @@ fn items_that_are_variables_without_a_value_are_none() {
 }
 
 #[test]
-fn labels_have_nothing_of_an_env_file() {
+fn labels_are_not_interpolated() {
     let text = "services: {web: {image: x, labels: ['auth=${SECRET}'], deploy: {labels: {token: $SECRET}}}}";
     let opened = read_all(&[("compose.yaml", text), (".env", "SECRET=hunter2")]);
     assert_eq!(opened.service("web").labels["auth"], "${SECRET}");
@@ -134,7 +134,7 @@ fn labels_have_nothing_of_an_env_file() {
 }
 
 #[test]
-fn a_template_is_called_one() {
+fn an_unrendered_template_is_reported() {
     let error = open(&[("compose.yaml", "services:\n  web:\n    image: {{ image }}\n")]).unwrap_err().to_string();
     assert!(error.contains("line 3"), "{error}");
     assert!(error.contains("this is a template for a Compose file"), "{error}");
