@@ -1,4 +1,4 @@
-//! The class table: all completion codes in a pasted text, each with its student and its verdict.
+//! Grades a class: finds the completion codes in a pasted text, and gives each a student and a verdict. A completion code records a student's inputs for an exercise, so that they can be replayed.
 //!
 //! | Module | Job |
 //! | --- | --- |
@@ -7,7 +7,7 @@
 //! | `student`, `id`, `matching`, `roster` | decide who is who, and whose a code is |
 //! | `notes`, `report` | report the guesses, and write tables and CSV |
 //!
-//! This file replays the codes. Identical codes without an id are pointed out and still count: a small exercise has few solutions.
+//! This file replays the codes. Identical codes without a student ID are flagged but still count, because a small exercise has few solutions.
 
 mod export;
 mod headings;
@@ -40,41 +40,41 @@ pub use {
     student::{Origin, RosterRow, Student},
 };
 
-/// The most entries of a text.
+/// The maximum number of entries read from one text.
 const ENTRIES_MAX: usize = 10_000;
 
-/// The codes of a class, checked.
+/// The verified completion codes of a class of students.
 #[derive(Clone, Debug)]
 pub struct Class {
     lang: Lang,
     entries: Vec<ClassEntry>,
-    /// For each student, the number of the first student who may be the same person.
+    /// The index of the first student who may be the same person, for each student.
     duplicate_groups: Vec<usize>,
     notes: Vec<String>,
 }
 
-/// One code of one student, or a student without a code.
+/// One completion code of one student, or a student without a code.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[non_exhaustive]
 pub struct ClassEntry {
-    /// Its line in the text, counted from 1.
+    /// The entry's line number in the text, counted from 1.
     pub line: usize,
-    /// The student; "line 7" where the text names none.
+    /// The student's name, or a label such as "line 7" if the text has none.
     pub name: String,
-    /// The exercise as the code names it; empty without a code.
+    /// The name of the exercise in the code, or empty if there is no code.
     pub exercise: String,
-    /// The title of a teacher's own exercise; else empty.
+    /// The exercise's title if it is a teacher's custom exercise, and otherwise empty.
     pub title: String,
-    /// What the replay found.
+    /// The result of replaying the code.
     pub verdict: CodeVerdict,
-    /// The number that all entries with this code share, when several students handed it in.
+    /// The group number shared by all entries with this code, if several students submitted it.
     pub identical: Option<usize>,
-    /// The code.
+    /// The completion code.
     pub code: String,
     /// The student's id. It is empty if it is missing, rounded, or shared with a classmate.
     pub id: String,
-    /// The student's mail address, likewise.
+    /// The student's email address. It is empty if it is missing or shared with a classmate.
     pub mail: String,
     /// The student id in the code; empty when it has none.
     pub given_to: String,
@@ -84,43 +84,43 @@ pub struct ClassEntry {
     pub moodle_participant: String,
 }
 
-/// What a code proves.
+/// The result of checking a completion code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum CodeVerdict {
-    /// Its inputs solve the exercise.
+    /// The code's inputs solve the exercise.
     Solved,
-    /// They do, and an earlier version of the program gave the code.
+    /// The code's inputs solve the exercise, and an earlier version of the program issued the code.
     SolvedEarlier,
-    /// They do not, or the exercise does not allow them.
+    /// The code's inputs do not solve the exercise, or break its rules.
     Unsolved,
     /// Characters were changed or are missing.
     Damaged,
-    /// Its exercise is neither built in nor among those given.
+    /// The code's exercise is neither built in nor among the teacher's exercises.
     UnknownExercise,
     /// The student's line or mail holds no code.
     NoCode,
-    /// The code was given to another student of the class.
+    /// The code was issued to another student of the class.
     OtherStudent,
-    /// A file of the student could not be read, or it is unclear whose the code is.
+    /// A file of the student could not be read, or the code's owner is unclear.
     NotRead,
 }
 
 impl CodeVerdict {
-    /// Whether the exercise counts as solved.
+    /// Returns whether the exercise counts as solved.
     pub fn is_solved(self) -> bool {
         matches!(self, Self::Solved | Self::SolvedEarlier)
     }
 }
 
 impl Class {
-    /// Checks the codes in a text, of built-in exercises and of the teacher's `own`.
+    /// Checks the completion codes in `text` against the built-in exercises and the teacher's `custom_exercises`.
     ///
     /// # Errors
-    /// The text is too long, or holds no code.
-    pub fn new(text: &str, own: &[Assignment], lang: Lang) -> Result<Self, String> {
+    /// Returns an error if the text is too long or contains no code.
+    pub fn new(text: &str, custom_exercises: &[Assignment], lang: Lang) -> Result<Self, String> {
         let too_long = || {
             let megabytes = EXPORT_MAX / 1_000_000;
             lang.pick(
@@ -141,32 +141,32 @@ impl Class {
             return Err(too_long());
         }
         if found.iter().all(|found| found.code.is_empty()) {
-            let none = lang
+            let message = lang
                 .pick("the text holds no completion code: one begins with SY1.", "没有找到完成码，完成码以 SY1. 开头");
-            return Err(none.to_owned());
+            return Err(message.to_owned());
         }
-        let has_more = |found: &&FoundCode| !found.code.is_empty() || found.is_unreadable;
-        let with_more: BTreeSet<_> = found.iter().filter(has_more).map(|found| found.student).gather();
+        let has_submission = |found: &&FoundCode| !found.code.is_empty() || found.is_unreadable;
+        let submitters: BTreeSet<_> = found.iter().filter(has_submission).map(|found| found.student).gather();
         let mut entries = Vec::new();
         let mut seen = BTreeSet::new();
         let mut verdicts = BTreeMap::new();
         for FoundCode { line, student, code, is_unreadable } in found {
-            // A reply quotes the code that it answers, and an empty attempt takes nothing from another.
-            if code.is_empty() && !is_unreadable && with_more.contains(&student)
+            // Skip repeated codes, such as those quoted in a reply, and empty attempts of students who have another.
+            if code.is_empty() && !is_unreadable && submitters.contains(&student)
                 || !seen.insert((student, code.clone()))
             {
                 continue;
             }
             let exercise = name_in(&code).unwrap_or_default();
-            let own = own.iter().find(|own| own.is_own() && own.name() == exercise);
-            let title = own.map_or("", |own| own.file().title.say(lang.code())).to_owned();
+            let custom = custom_exercises.iter().find(|custom| custom.is_own() && custom.name() == exercise);
+            let title = custom.map_or("", |custom| custom.file().title.say(lang.code())).to_owned();
             let given_to = exercise::student_in(&code).unwrap_or_default();
-            let who = &roster.students()[student];
-            let name = match who.label() {
+            let identity = &roster.students()[student];
+            let name = match identity.label() {
                 "" => lang.pick(format!("line {line}"), format!("第 {line} 行")),
                 label => label.to_owned(),
             };
-            let mut replay = || *verdicts.entry(code.clone()).or_insert_with(|| verdict(&code, own));
+            let mut replay = || *verdicts.entry(code.clone()).or_insert_with(|| verdict(&code, custom));
             let verdict = match roster.ownership(student, &given_to) {
                 _ if is_unreadable => CodeVerdict::NotRead,
                 Ownership::Classmate => CodeVerdict::OtherStudent,
@@ -184,15 +184,15 @@ impl Class {
                 verdict,
                 identical: None,
                 code,
-                id: who.id.clone(),
-                mail: who.mail.clone(),
-                moodle_participant: who.moodle_participant.clone(),
+                id: identity.id.clone(),
+                mail: identity.mail.clone(),
+                moodle_participant: identity.moodle_participant.clone(),
                 given_to,
                 student,
             });
         }
         // A puzzle has a handful of solutions, so its codes are equal in any class.
-        let codes: Vec<_> = entries.iter().map(|it| if is_puzzle_code(&it.code) { "" } else { &it.code }).collect();
+        let codes: Vec<_> = entries.iter().map(|entry| if is_puzzle_code(&entry.code) { "" } else { &entry.code }).collect();
         for (group, entry) in identical_groups(&codes).into_iter().zip(&mut entries) {
             entry.identical = group;
         }
@@ -204,7 +204,7 @@ impl Class {
         &self.notes
     }
 
-    /// In the order of the text. A code that a student handed in twice is there once.
+    /// Returns the entries in text order. A code that a student submitted twice appears once.
     pub fn entries(&self) -> &[ClassEntry] {
         &self.entries
     }
@@ -234,7 +234,7 @@ fn find_codes(attempts: Vec<Attempt>, notes: &mut Notes) -> (Vec<FoundCode>, Ros
         if codes.is_empty() {
             codes.push(String::new());
         }
-        // The row stands in for the student until the roster has seen all rows.
+        // `student` holds the row index until the roster has matched all rows.
         found.extend(codes.into_iter().map(|code| FoundCode { line, student: row, code, is_unreadable }));
     }
     let roster = Roster::new(rows, notes);
@@ -244,15 +244,15 @@ fn find_codes(attempts: Vec<Attempt>, notes: &mut Notes) -> (Vec<FoundCode>, Ros
     (found, roster)
 }
 
-fn verdict(code: &str, own: Option<&Assignment>) -> CodeVerdict {
+fn verdict(code: &str, custom: Option<&Assignment>) -> CodeVerdict {
     if code.is_empty() {
         return CodeVerdict::NoCode;
     }
     if !exercise::is_intact(code) {
         return CodeVerdict::Damaged;
     }
-    let replayed = match own {
-        Some(own) => own.verify(code).map(|solved| solved.replayed),
+    let replayed = match custom {
+        Some(custom) => custom.verify(code).map(|solved| solved.replayed),
         None if is_puzzle_code(code) => puzzle::verify(code).map(|_| Replayed::Same),
         None => exercise::verify(code).map(|solved| solved.replayed),
     };
@@ -269,8 +269,7 @@ fn is_puzzle_code(code: &str) -> bool {
     name_in(code).and_then(puzzle::solutions).is_some()
 }
 
-/// For each text that others are equal to, the number of their group: from 1, in the order in which each is first repeated. An
-/// empty text is in no group.
+/// Returns a group number for each text that occurs more than once. Groups are numbered from 1, in order of first repetition. An empty text is in no group.
 #[doc(hidden)]
 pub fn identical_groups(texts: &[&str]) -> Vec<Option<usize>> {
     let mut seen = BTreeSet::new();

@@ -1,8 +1,6 @@
 //! Homework: from one table of jobs, a sheet with other numbers of the same difficulty for each student, and its answers.
 //!
-//! `difficulty.rs` defines "the same difficulty", `walk.rs` finds such numbers, and `paper.rs` lays out the pages. The
-//! world schedules the jobs, as for [`crate::jobs`]. The same table, policies, rules and seed give the same sheets in every
-//! version, and more students only add sheets: a teacher prints the answers weeks after the sheets.
+//! `difficulty.rs` defines "the same difficulty", `walk.rs` searches for such numbers, and `paper.rs` lays out the pages. The simulator schedules the jobs, as for [`crate::jobs`]. The same table, policies, rules and seed give the same sheets in every version, and more students only add sheets, because a teacher may print the answers weeks after the sheets.
 //!
 //! ```
 //! # mod switchyard { pub use switchyard_playground::homework; }
@@ -32,15 +30,18 @@ use walk::VariantSearch;
 /// The style sheet of the pages.
 pub const STYLE: &str = include_str!("homework/paper.css");
 
-/// The most jobs, sheets, and bars of one Gantt chart: what is worked out by hand.
+/// The maximum number of jobs, so that a sheet can be solved by hand.
 const JOBS_MAX: usize = 12;
+/// The maximum number of sheets.
 const SHEETS_MAX: usize = 500;
+/// The maximum number of bars in one Gantt chart, so that it can be drawn by hand.
 const BARS_MAX: usize = 60;
-/// The longest table, in bytes, and the longest title or name that is printed, in characters.
+/// The maximum size of the job table, in bytes.
 const TABLE_MAX: usize = 20_000;
+/// The maximum length of a printed title or name, in characters.
 const NAME_MAX: usize = 80;
 
-/// What a teacher asks for.
+/// The teacher's options for generating homework sheets.
 #[derive(Clone, Debug, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
@@ -48,19 +49,19 @@ const NAME_MAX: usize = 80;
 pub struct HomeworkOptions {
     /// The jobs, one in each line: name, arrival, burst, and optionally priority and deadline. A burst such as `3 (2) 2` has I/O.
     pub table: String,
-    /// Of fcfs, sjf, srtf, hrrn, rr, priority, priority-preemptive, edf and mlfq.
+    /// The policies to ask about, chosen from fcfs, sjf, srtf, hrrn, rr, priority, priority-preemptive, edf and mlfq.
     pub policies: Vec<String>,
     /// The quantum of round robin.
     pub quantum: f64,
-    /// In round robin, a preempted job queues before a job that arrives at that moment.
+    /// Whether, in round robin, a preempted job queues before a job that arrives at the same time.
     pub preempted_first: bool,
-    /// The larger priority number goes first.
+    /// Whether a larger priority number means a higher priority.
     pub larger_first: bool,
     /// The time that a context switch takes.
     pub context_switch: f64,
-    /// SJF and SRTF compare the next CPU burst instead of the whole job.
+    /// Whether SJF and SRTF compare the next CPU burst instead of the whole job.
     pub next_burst: bool,
-    /// Under preemptive priority and mlfq, a preempted job goes to the back of its queue.
+    /// Whether a preempted job goes to the back of its queue, under preemptive priority and mlfq.
     pub preempted_to_back: bool,
     /// The levels of mlfq, the highest first: each a quantum, fcfs or sjf.
     pub levels: String,
@@ -68,7 +69,7 @@ pub struct HomeworkOptions {
     pub students: String,
     /// The number of sheets when there are no names.
     pub sheets: usize,
-    /// Another seed gives other sheets.
+    /// The random seed. A different seed gives different sheets.
     pub seed: u32,
     /// The heading of each page.
     pub title: String,
@@ -97,62 +98,62 @@ impl Default for HomeworkOptions {
     }
 }
 
-/// The sheets of a class.
+/// The homework sheets of a class, with their solutions.
 #[derive(Clone, Debug)]
 pub struct Homework {
     title: String,
     lang: Lang,
     seed: u32,
     settings: Settings,
-    /// Invariant: not empty, and in the order of [`Method::ALL`].
+    /// The chosen scheduling methods. Invariant: not empty, and in the order of [`Method::ALL`].
     methods: Vec<Method>,
     sheets: Vec<Sheet>,
     notes: Vec<String>,
 }
 
-/// One student's numbers.
+/// One student's variant of the job table, with its solutions.
 #[derive(Clone, Debug)]
 struct Sheet {
-    /// Counted from 1.
+    /// The sheet number, counted from 1.
     number: usize,
-    /// Empty where students write their names themselves.
+    /// The student's name, or empty if students fill it in themselves.
     student: String,
     set: JobSet,
-    /// One for each method.
+    /// One solution per scheduling method.
     solutions: Vec<Solution>,
 }
 
 impl Homework {
-    /// Returns what was guessed or left out in reading the table, in English. The answers follow that reading.
+    /// Returns English notes on the guesses and omissions made when reading the table. The answers are based on that interpretation.
     #[doc(hidden)]
     pub fn notes(&self) -> &[String] {
         &self.notes
     }
 
-    /// The later options that change no sheet, as [`HomeworkOptions`] names them: no chosen policy reads them.
+    /// Returns which of the options `next_burst`, `preempted_to_back` and `levels` of [`HomeworkOptions`] were changed although no chosen policy uses them.
     #[doc(hidden)]
     pub fn unused_options(&self) -> Vec<&'static str> {
-        let own = &self.settings;
-        let usual = Settings::from(self.settings.rules);
-        let others = [
-            ("next_burst", Settings { next_burst: usual.next_burst, ..own.clone() }),
-            ("preempted_to_back", Settings { preempted_to_back: usual.preempted_to_back, ..own.clone() }),
-            ("levels", Settings { levels: usual.levels, ..own.clone() }),
+        let current = &self.settings;
+        let defaults = Settings::from(self.settings.rules);
+        let reverted = [
+            ("next_burst", Settings { next_burst: defaults.next_burst, ..current.clone() }),
+            ("preempted_to_back", Settings { preempted_to_back: defaults.preempted_to_back, ..current.clone() }),
+            ("levels", Settings { levels: defaults.levels, ..current.clone() }),
         ];
         let set = self.sheets.first().map(|sheet| &sheet.set);
         let unread_by = |method: Method| set.map(|set| set.config(method).unread_queue_params()).unwrap_or_default();
         let methods: Vec<_> = self.methods.iter().map(|method| (method, unread_by(*method))).collect();
         let is_unused = |(name, other): &(_, Settings)| {
-            other != own
-                && methods.iter().all(|(it, unread)| unread.contains(name) || it.policy(other) == it.policy(own))
+            other != current
+                && methods.iter().all(|(method, unread)| unread.contains(name) || method.policy(other) == method.policy(current))
         };
-        others.into_iter().filter(is_unused).map(|(name, _)| name).collect()
+        reverted.into_iter().filter(is_unused).map(|(name, _)| name).collect()
     }
 
-    /// Makes the sheets.
+    /// Generates the sheets.
     ///
     /// # Errors
-    /// What is wrong with the options, in their language; or that the table has too few variants.
+    /// Returns an error if the options are invalid or the table has too few variants. The message is in `options.lang`.
     pub fn new(options: &HomeworkOptions) -> Result<Self, String> {
         let HomeworkOptions { lang, seed, .. } = *options;
         let text = if options.table.len() <= TABLE_MAX { options.table.as_str() } else { "" };
@@ -160,7 +161,7 @@ impl Homework {
         let (jobs, io) = read_jobs(&rows, lang)?;
         let methods = options.methods(&jobs)?;
         let settings = options.settings()?;
-        let mut walk =
+        let mut search =
             VariantSearch::new(JobSet { jobs, io, settings: settings.clone() }, &methods, seed).ok_or_else(|| {
                 lang.pick(
                     format!("a Gantt chart has more than {BARS_MAX} bars: choose a larger quantum"),
@@ -171,13 +172,13 @@ impl Homework {
         let names = options.names()?;
         let has_header = names.len() > 1 && crate::class::starts_with_header(&options.students);
         for (found, student) in names.into_iter().enumerate() {
-            let (set, solutions) = walk.next_variant().ok_or_else(|| {
+            let (set, solutions) = search.next_variant().ok_or_else(|| {
                 lang.pick(
                     format!("only {found} sheets of this difficulty were found: add a job, or use larger numbers"),
                     format!("只找到 {found} 份难度相同的题目，请增加一个作业，或改用较大的数"),
                 )
             })?;
-            // A header keeps its number, so that answers match the sheets that an earlier version printed.
+            // A header line in the student list still uses up a variant and a number, so that answers match the sheets that an earlier version printed.
             sheets.extend((found > 0 || !has_header).then_some(Sheet { number: found + 1, student, set, solutions }));
         }
         let title = match options.title.trim() {
@@ -187,17 +188,17 @@ impl Homework {
         Ok(Self { title, lang, seed, settings, methods, sheets, notes })
     }
 
-    /// A page for each student, to be filled in.
+    /// Returns one page per student, with blanks to fill in.
     pub fn sheets(&self) -> Vec<Markup> {
         self.sheets.iter().map(|sheet| paper::questions(self, sheet)).collect()
     }
 
-    /// A page for each sheet, with the answers and their working.
+    /// Returns one page per sheet, with the worked answers.
     pub fn answers(&self) -> Vec<Markup> {
         self.sheets.iter().map(|sheet| paper::answers(self, sheet)).collect()
     }
 
-    /// These pages as one file of HTML, to be printed from a browser.
+    /// Returns `pages` as one HTML document for printing from a browser.
     pub fn html(&self, pages: &[Markup]) -> String {
         let tag = self.lang.pick("en", "zh-CN");
         let title = Markup::Text(self.title.clone());
@@ -209,7 +210,7 @@ impl Homework {
         )
     }
 
-    /// The numbers and answers of all sheets, for programs.
+    /// Returns the jobs and answers of all sheets as JSON.
     pub fn json(&self) -> Value {
         let sheet = |sheet: &Sheet| {
             let job = |job: &Job| {
@@ -232,7 +233,7 @@ impl Homework {
 }
 
 fn answer_json(method: Method, jobs: &[Job], schedule: &Schedule) -> Value {
-    let of_job = |(job, times): (&Job, &Times)| {
+    let job_json = |(job, times): (&Job, &Times)| {
         json!({
             "completion": times.end.as_secs_f64(), "turnaround": times.turnaround.as_secs_f64(),
             "weighted_turnaround": weighted_turnaround(job, times), "wait": times.waiting.as_secs_f64(),
@@ -245,11 +246,11 @@ fn answer_json(method: Method, jobs: &[Job], schedule: &Schedule) -> Value {
         "turnaround": schedule.mean(|times| times.turnaround), "weighted_turnaround": mean_weighted_turnaround(jobs, schedule),
         "wait": schedule.mean(|times| times.waiting),
     });
-    let per_job: Value = jobs.iter().zip(&schedule.times).map(of_job).collect();
+    let per_job: Value = jobs.iter().zip(&schedule.times).map(job_json).collect();
     json!({ "policy": method.key(), "gantt": gantt, "per_job": per_job, "mean": mean })
 }
 
-/// Weighted turnaround: turnaround ÷ burst.
+/// Returns the weighted turnaround time: turnaround ÷ burst.
 fn weighted_turnaround(job: &Job, times: &Times) -> f64 {
     times.turnaround.0 as f64 / job.burst.0 as f64
 }
@@ -260,7 +261,7 @@ fn mean_weighted_turnaround(jobs: &[Job], schedule: &Schedule) -> f64 {
 }
 
 impl HomeworkOptions {
-    /// The order in which policies are named does not change the sheets.
+    /// Returns the chosen methods in the order of `Method::ALL`, so that the order of `policies` does not change the sheets.
     fn methods(&self, jobs: &[Job]) -> Result<Vec<Method>, String> {
         if let Some(unknown) = self.policies.iter().find(|key| Method::of_key(key).is_none()) {
             let unknown = short(unknown);
@@ -317,10 +318,10 @@ impl HomeworkOptions {
     }
 }
 
-/// Reads the table. A row that the playground would leave out is an error here, since nothing shows it before it is printed.
+/// Reads the job table. A row that the interactive page would skip is an error here, since nobody would notice before printing.
 fn read_jobs(rows: &[Row], lang: Lang) -> Result<(Vec<Job>, Vec<Vec<IoBurst>>), String> {
     let (reading, io) = table::read_with_io(rows);
-    let unread = (0..rows.len()).find(|row| reading.jobs.iter().all(|(place, _)| place != row));
+    let unread = (0..rows.len()).find(|row| reading.jobs.iter().all(|(index, _)| index != row));
     if let Some((row, column, fault)) =
         reading.faults.first().copied().or(unread.map(|row| (row, Column::Burst, Fault::NoBurst)))
     {

@@ -1,11 +1,8 @@
-//! Jobs on one processor, as textbooks set them: what runs when under each discipline, and how long each job waits.
+//! Textbook scheduling exercises on one processor: the schedule under each discipline, and each job's waiting time.
 //!
-//! A job has an arrival and a burst; some disciplines ask for a priority or a deadline, too. The numbers have no unit:
-//! one is a second of the run. A [`Plan`] becomes a scenario, and a scenario of that form becomes a plan again, so that a
-//! link carries the jobs. The world runs it: there is no second scheduler here.
+//! A job has an arrival and a burst; some disciplines also need a priority or a deadline. The numbers have no unit, and 1 is simulated as one second. A [`Plan`] converts to a scenario and back, so that a share link can carry the jobs. The ordinary simulator runs that scenario; this module has no scheduler of its own.
 //!
-//! A plan has no room for I/O bursts, context switches and feedback queues; `set.rs` wraps it with those. Left out: several
-//! processors, which scenarios can say.
+//! A `Plan` cannot hold I/O bursts, context switches or feedback queues; `JobSet` in `set.rs` adds those. Multiple processors are supported only by full scenarios.
 
 pub mod table;
 mod method;
@@ -22,106 +19,105 @@ pub use {
 use switchyard_base::clock::{Duration, Time};
 use switchyard_scenario::{Problem, Scenario, TaskSpec};
 
-/// The most jobs of a plan.
+/// The maximum number of jobs in a plan.
 pub const JOBS_MAX: usize = 200;
 
-/// The most steps of the world for one schedule: a page computes it at every keystroke.
+/// The maximum number of simulation steps for one schedule, which the web page recomputes on every keystroke.
 pub const STEPS_MAX: u64 = 50_000;
 
-/// The longest name of a job, in characters.
+/// The maximum length of a job's name, in characters.
 const NAME_MAX: usize = 40;
 
 /// The priority of a job that has none: every job with one goes first.
 const LOWEST_PRIORITY: i32 = 1_000_000;
 
-/// A job.
+/// A job in a single-processor scheduling exercise.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Job {
-    /// What it is called.
+    /// The job's name.
     pub name: String,
-    /// When it arrives.
+    /// The arrival time.
     pub arrival: Time,
-    /// How long it runs in all.
+    /// The total CPU time that the job needs.
     pub burst: Duration,
-    /// Which goes first; see [`Rules::larger_first`].
+    /// The job's priority. [`Rules::larger_first`] sets the direction.
     pub priority: Option<i32>,
-    /// When it has to be done, counted from 0; later than its arrival.
+    /// The absolute deadline, which is later than the arrival.
     pub deadline: Option<Time>,
 }
 
-/// The disciplines that textbooks compare, by the names that they give them.
+/// The scheduling disciplines that textbooks compare.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Discipline {
     /// First come, first served.
     #[default]
     Fcfs,
-    /// Shortest job first; a running job is not interrupted.
+    /// Shortest job first, without preemption.
     Sjf,
-    /// Shortest remaining time first: SJF that interrupts.
+    /// Shortest remaining time first, the preemptive form of SJF.
     Srtf,
     /// Round robin.
     RoundRobin,
-    /// By priority; a running job is not interrupted.
+    /// Priority scheduling without preemption.
     Priority,
-    /// By priority; a more urgent arrival interrupts.
+    /// Priority scheduling in which a higher-priority arrival preempts the running job.
     PreemptivePriority,
-    /// Earliest deadline first; an earlier deadline interrupts.
+    /// Earliest deadline first, with preemption.
     Edf,
 }
 
-/// What a textbook settles in its exercise's text, and textbooks settle differently.
+/// The scheduling parameters and conventions that differ between textbooks and exercises.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rules {
-    /// How long a job runs in round robin until the next has its turn.
+    /// The time slice of round robin.
     pub quantum: Duration,
-    /// In round robin, whether a job that arrives just as a quantum ends stands before the job that was interrupted.
+    /// Whether, in round robin, a job that arrives just as a quantum ends queues before the preempted job.
     pub arrival_first: bool,
     /// Whether the larger priority number goes first.
     pub larger_first: bool,
 }
 
-/// Jobs, and how they are scheduled.
+/// A set of jobs with the discipline and rules that schedule them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Plan {
-    /// The jobs, in the order of the table. Of jobs that are equal to a discipline, the first to arrive goes first, and
-    /// of those that arrive together the first of the table.
+    /// The jobs, in table order. Ties are broken by arrival time, and then by table order.
     pub jobs: Vec<Job>,
-    /// The discipline.
+    /// The scheduling discipline.
     pub discipline: Discipline,
-    /// What else is settled.
+    /// The parameters and conventions of the discipline.
     pub rules: Rules,
 }
 
-/// A stretch in which a job runs.
+/// A bar of a Gantt chart: an interval in which one job runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bar {
-    /// Its place among the jobs.
+    /// The index of the job.
     pub job: usize,
-    /// From when on.
+    /// The start of the interval.
     pub start: Time,
-    /// Until when.
+    /// The end of the interval.
     pub end: Time,
 }
 
-/// What became of one job.
+/// The timing results of one job.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Times {
-    /// When it was done.
+    /// The completion time.
     pub end: Time,
-    /// Turnaround − burst − time in I/O.
+    /// The waiting time: turnaround − burst − time in I/O.
     pub waiting: Duration,
-    /// End − arrival.
+    /// The turnaround time: completion − arrival.
     pub turnaround: Duration,
-    /// First start − arrival.
+    /// The response time: first start − arrival.
     pub response: Duration,
 }
 
-/// What ran when.
+/// A computed schedule: the Gantt chart and each job's results.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Schedule {
-    /// The stretches, in the order of time; those of one job that touch are one.
+    /// The bars in time order. Adjacent bars of the same job are merged.
     pub bars: Vec<Bar>,
-    /// What became of each job, in the order of the plan.
+    /// The results of each job, in the order of the plan.
     pub times: Vec<Times>,
 }
 
@@ -132,11 +128,11 @@ impl Default for Rules {
 }
 
 impl Discipline {
-    /// All, in the order in which textbooks have them.
+    /// All disciplines, in the usual textbook order.
     pub const ALL: [Self; 7] =
         [Self::Fcfs, Self::Sjf, Self::Srtf, Self::RoundRobin, Self::Priority, Self::PreemptivePriority, Self::Edf];
 
-    /// Its key, for links and tests.
+    /// Returns the discipline's identifier in links and tests.
     pub fn key(self) -> &'static str {
         match self {
             Self::Fcfs => "fcfs",
@@ -149,7 +145,7 @@ impl Discipline {
         }
     }
 
-    /// Whether it can say anything about these jobs: some go by numbers that not every table has.
+    /// Returns whether the discipline applies to `jobs`. Some need at least one priority or deadline.
     pub fn suits(self, jobs: &[Job]) -> bool {
         match self {
             Self::Priority | Self::PreemptivePriority => jobs.iter().any(|job| job.priority.is_some()),
@@ -160,8 +156,8 @@ impl Discipline {
 }
 
 impl Job {
-    /// A task as a job.
-    fn of(task: &TaskSpec) -> Self {
+    /// Converts a scenario's task to a job.
+    /*>>from_task*/ fn of(task: &TaskSpec) -> Self {
         Self {
             name: task.name.clone().unwrap_or_default(),
             arrival: task.arrival,
@@ -177,37 +173,36 @@ impl Plan {
         JobSet { jobs: self.jobs.clone(), io: Vec::new(), settings: self.rules.into() }
     }
 
-    /// The scenario that runs these jobs.
+    /// Returns the scenario that runs the plan.
     pub fn scenario(&self) -> Scenario {
         self.job_set().config(Method::Of(self.discipline)).scenario
     }
 
-    /// The plan that became this scenario, when one did. Of `rules`, a scenario tells only what its discipline uses:
-    /// the rest is taken from those given.
-    pub fn of(scenario: &Scenario, rules: Rules) -> Option<Self> {
+    /// Recovers the plan from which `scenario` was built, if there is one. A scenario records only the rules that its discipline uses, so the others come from `rules`.
+    /*>>from_scenario*/ pub fn of(scenario: &Scenario, rules: Rules) -> Option<Self> {
         let (set, Method::Of(discipline)) = JobSet::of(&scenario.clone().into(), rules.into())? else { return None };
         Some(Self { jobs: set.jobs, discipline, rules: set.settings.rules }).filter(|plan| plan.scenario() == *scenario)
     }
 
-    /// Runs the jobs to the end; `None` when that takes more than [`STEPS_MAX`] steps, as with a tiny quantum.
+    /// Runs the jobs to completion. Returns `None` if that takes more than [`STEPS_MAX`] steps, as with a tiny quantum.
     ///
     /// # Errors
-    /// What of a job a scenario does not take, by its path.
+    /// Returns an error if a job is invalid in a scenario, with the path of the invalid value.
     pub fn schedule(&self) -> Result<Option<Schedule>, Problem> {
         Ok(self.job_set().solve(Method::Of(self.discipline))?.map(|solution| solution.schedule))
     }
 }
 
 impl Schedule {
-    /// When the last job is done.
+    /// Returns the time at which the last job completes.
     pub fn end(&self) -> Time {
         let ends = self.times.iter().map(|times| times.end).chain(self.bars.last().map(|bar| bar.end));
         ends.max().unwrap_or_default()
     }
 
-    /// The average of what `of` says of each job, in units of the table.
-    pub fn mean(&self, of: impl Fn(&Times) -> Duration) -> f64 {
-        let sum: u64 = self.times.iter().map(|times| of(times).0).sum();
+    /// Returns the mean of `metric` over all jobs, in the table's time units.
+    pub fn mean(&self, metric: impl Fn(&Times) -> Duration) -> f64 {
+        let sum: u64 = self.times.iter().map(|times| metric(times).0).sum();
         sum as f64 / 1e6 / self.times.len().max(1) as f64
     }
 }

@@ -1,8 +1,6 @@
-//! The part of the library that the page is built on, its table of jobs, subjects and optimal schedules, and a teacher's
-//! tools: homework sheets and the class table.
+//! The part of the library that the web page is built on (job tables, the choice of picture, optimal schedules), and tools for teachers (homework sheets and grading).
 //!
-//! It must not know `solve` and `lab`, so that the page does not wait for them to compile.
-//! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
+//! This crate must not depend on `solve` or `lab`, so that building the page does not wait for them. Programs use it through the `switchyard` crate, which documents the overall structure; on its own it promises no compatibility.
 
 pub use switchyard_algorithms::{kube, optimize};
 #[doc(hidden)]

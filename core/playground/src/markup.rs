@@ -8,7 +8,7 @@ use std::fmt;
 
 pub use switchyard_text::Language as Lang;
 
-/// A text, or an element of HTML with its content.
+/// A text node, or an HTML element with its content.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(untagged)]
@@ -16,41 +16,41 @@ pub use switchyard_text::Language as Lang;
 pub enum Markup {
     /// Plain text.
     Text(String),
-    /// An element.
+    /// An HTML element.
     Element {
-        /// Its tag name.
+        /// The element's tag name.
         tag: &'static str,
-        /// Its classes; may be empty.
+        /// The element's CSS classes, which may be empty.
         class: &'static str,
-        /// Its content.
+        /// The element's child nodes.
         children: Vec<Markup>,
     },
 }
 
-/// An element by its selector: `td`, or `td.bad`.
+/// Creates an element from a selector such as `td` or `td.bad`.
 pub(crate) fn element(selector: &'static str, children: Vec<Markup>) -> Markup {
     let (tag, class) = selector.split_once('.').unwrap_or((selector, ""));
     Markup::Element { tag, class, children }
 }
 
-/// An element that holds a text.
+/// Creates an element that contains only `text`.
 pub(crate) fn text(selector: &'static str, text: &str) -> Markup {
     element(selector, vec![Markup::Text(text.to_owned())])
 }
 
-/// A table with a header row.
+/// Creates a table with a header row.
 pub(crate) fn table(selector: &'static str, head: &[&str], rows: Vec<Markup>) -> Markup {
     let head = element("tr", head.iter().map(|name| text("th", name)).collect());
     element(selector, vec![element("thead", vec![head]), element("tbody", rows)])
 }
 
-/// A row whose first cell is its header.
+/// Creates a table row whose first cell is a row header.
 pub(crate) fn row(selector: &'static str, cells: &[String]) -> Markup {
-    let cell = |(place, cell): (usize, &String)| text(if place == 0 { "th" } else { "td" }, cell);
+    let cell = |(index, cell): (usize, &String)| text(if index == 0 { "th" } else { "td" }, cell);
     element(selector, cells.iter().enumerate().map(cell).collect())
 }
 
-/// As HTML.
+/// Writes the tree as HTML.
 impl fmt::Display for Markup {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -6,28 +6,28 @@
 
 use switchyard_base::clock::{Duration, Time};
 
-/// The most jobs: 4,096 subsets take a few milliseconds.
+/// The maximum number of jobs. Their 4,096 subsets take a few milliseconds.
 pub const JOBS_MAX: usize = 12;
 
-/// A job.
+/// A job to be scheduled without preemption.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Job {
-    /// When it arrives.
+    /// The release time, before which the job cannot start.
     pub release: Time,
-    /// How long it runs.
+    /// The processing time.
     pub length: Duration,
 }
 
-/// An order of a subset of the jobs.
+/// A partial schedule: one order of a subset of the jobs.
 #[derive(Clone, Copy, Default)]
 struct Partial {
     end: Time,
     waited: Duration,
-    /// The places of its jobs, 4 bits each, the last job lowest.
+    /// The job indices, packed into 4 bits each, with the last job in the lowest bits.
     order: u64,
 }
 
-/// The start of each job in a schedule with the least sum of waits; `None` for more than [`JOBS_MAX`] jobs.
+/// Returns each job's start time in a schedule that minimises the total wait, or `None` for more than [`JOBS_MAX`] jobs.
 pub fn least_wait(jobs: &[Job]) -> Option<Vec<Time>> {
     if jobs.len() > JOBS_MAX {
         return None;
@@ -55,7 +55,7 @@ pub fn least_wait(jobs: &[Job]) -> Option<Vec<Time>> {
 }
 
 fn add_to_front(front: &mut Vec<Partial>, new: Partial) {
-    let dominates = |one: &Partial, other: &Partial| one.end <= other.end && one.waited <= other.waited;
+    let dominates = |left: &Partial, right: &Partial| left.end <= right.end && left.waited <= right.waited;
     if !front.iter().any(|old| dominates(old, &new)) {
         front.retain(|old| !dominates(&new, old));
         front.push(new);
@@ -70,15 +70,15 @@ mod tests {
         pairs.iter().map(|&(release, length)| Job { release: Time(release), length: Duration(length) }).collect()
     }
 
-    /// The least sum of waits over all orders.
-    fn by_trying_all(jobs: &[Job], free: Time) -> u64 {
-        let first = |index: usize| {
+    /// Returns the minimum total wait by trying all orders, on a machine that is free from `free_at`.
+    /*>>brute_force_wait*/ fn by_trying_all(jobs: &[Job], free_at: Time) -> u64 {
+        let wait_if_first = |index: usize| {
             let mut rest = jobs.to_vec();
-            let start = free.max(jobs[index].release);
+            let start = free_at.max(jobs[index].release);
             let job = rest.remove(index);
             start.since(job.release).0 + by_trying_all(&rest, start + job.length)
         };
-        (0..jobs.len()).map(first).min().unwrap_or(0)
+        (0..jobs.len()).map(wait_if_first).min().unwrap_or(0)
     }
 
     #[test]
@@ -89,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn no_order_waits_less() {
+    fn least_wait_matches_brute_force() {
         for seed in 0..200_u64 {
             let draw = |index: u64| ((seed * 14 + index + 1).pow(2).wrapping_mul(0x9e37_79b9_7f4a_7c15)) >> 40;
             let jobs = jobs(&(0..6).map(|job| (draw(job) % 20, 1 + draw(job + 7) % 9)).collect::<Vec<_>>());

@@ -1,12 +1,12 @@
-//! The subject of a scenario, which chooses its picture. It follows from what the scenario contains, so every file has one.
+//! Chooses the kind of picture that visualises a scenario. The choice is derived from the scenario's content, so every file has one.
 
 use switchyard_consensus::ControlPolicy;
 use switchyard_scenario::{Binding, Input, Scenario};
 
-// The released name.
+// `Subject` is the name of `PictureKind` in earlier releases.
 pub use self::PictureKind as Subject;
 
-/// What a scenario is about.
+/// The topic of a scenario, which determines the picture that visualises it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum PictureKind {
@@ -34,13 +34,13 @@ pub enum PictureKind {
     Logs,
 }
 
-/// Queue disciplines that divide the room of nodes.
+/// Queue disciplines that divide the nodes' capacity among tasks.
 const PACKING_QUEUES: [&str; 4] = ["easy", "conservative", "drf", "max_min"];
 
 impl PictureKind {
-    /// The subject of a scenario: the first rule that applies.
-    pub fn of(scenario: &Scenario) -> Self {
-        let scripted = |is: fn(&Input) -> bool| scenario.script.iter().any(|step| is(&step.input));
+    /// Returns the picture kind for `scenario`, from the first rule that applies.
+    /*>>from_scenario*/ pub fn of(scenario: &Scenario) -> Self {
+        let scripted = |predicate: fn(&Input) -> bool| scenario.script.iter().any(|step| predicate(&step.input));
         if scenario.compare.is_some() {
             Self::Cluster
         } else if scenario.autoscale.is_some() || scripted(|input| matches!(input, Input::Update(_))) {
@@ -56,7 +56,7 @@ impl PictureKind {
         }
     }
 
-    /// Its name in `switchyard list scenario --json`.
+    /// Returns the kind's name in `switchyard list scenario --json`.
     pub fn key(self) -> &'static str {
         match self {
             Self::Cluster => "cluster",
@@ -74,14 +74,14 @@ impl PictureKind {
     }
 }
 
-fn of_batch(scenario: &Scenario) -> PictureKind {
+/*>>kind_from_batch*/ fn of_batch(scenario: &Scenario) -> PictureKind {
     let is_packed = scenario.batch.as_ref().is_some_and(|batch| {
         !batch.queues.is_empty() || batch.jobs.iter().flat_map(|job| &job.stages).any(|stage| stage.gang > 1)
     });
     if is_packed { PictureKind::Packing } else { PictureKind::Job }
 }
 
-fn of_replicas(scenario: &Scenario) -> PictureKind {
+/*>>kind_from_replication*/ fn of_replicas(scenario: &Scenario) -> PictureKind {
     let is_about_logs = |input: &Input| {
         matches!(input, Input::LyingDisk { .. } | Input::CorruptDisk { .. } | Input::Snapshot(_) | Input::FillDisk(_))
     };
@@ -96,24 +96,24 @@ fn of_replicas(scenario: &Scenario) -> PictureKind {
     }
 }
 
-/// True when snapshots are taken more often than by default.
+/// Returns whether snapshots are taken more often than by default.
 fn compacts_early(control: &ControlPolicy) -> bool {
-    let place = control.entry().params.iter().position(|param| param.key == "snapshot_entries");
-    place.is_some_and(|place| (1..1_000).contains(&control.values().integer(place)))
+    let index = control.entry().params.iter().position(|param| param.key == "snapshot_entries");
+    index.is_some_and(|index| (1..1_000).contains(&control.values().integer(index)))
 }
 
-fn of_policies(scenario: &Scenario) -> PictureKind {
+/*>>kind_from_policies*/ fn of_policies(scenario: &Scenario) -> PictureKind {
     let policies = &scenario.policies;
     let sources = &scenario.workload;
     let tasks = || sources.iter().flat_map(|source| &source.tasks);
     let nodes: u32 = scenario.nodes.iter().map(|node| u32::from(node.count)).sum();
-    let is_late = policies.binding == Binding::Late;
+    let has_late_binding = policies.binding == Binding::Late;
     let has_clients = policies.client.is_some()
         || policies.retry.is_some()
         || !policies.guard.is_empty()
         || !policies.admit.is_empty();
     let has_sizes = sources.iter().any(|source| source.cpu.is_some()) || tasks().any(|task| task.cpu.is_some());
-    let is_bag = sources.iter().all(|source| source.arrivals.is_none() && source.clients.is_none());
+    let is_bag_of_tasks = sources.iter().all(|source| source.arrivals.is_none() && source.clients.is_none());
     let is_crashed = scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_)));
     let has_regions = scenario.nodes.iter().any(|node| node.region.is_some());
     if scenario.services.iter().any(|service| service.fails.is_some()) {
@@ -132,13 +132,13 @@ fn of_policies(scenario: &Scenario) -> PictureKind {
         PictureKind::Requests
     } else if tasks().any(|task| !task.after.is_empty()) {
         PictureKind::Job
-    } else if !is_late && nodes > 1 && sources.iter().any(|source| source.keys.is_some()) {
+    } else if !has_late_binding && nodes > 1 && sources.iter().any(|source| source.keys.is_some()) {
         PictureKind::Ring
-    } else if is_late && (has_sizes || PACKING_QUEUES.contains(&policies.queue.key())) {
+    } else if has_late_binding && (has_sizes || PACKING_QUEUES.contains(&policies.queue.key())) {
         PictureKind::Packing
     } else if nodes <= 1 {
         PictureKind::Queue
-    } else if is_late && is_bag {
+    } else if has_late_binding && is_bag_of_tasks {
         PictureKind::Job
     } else if is_crashed && policies.detect.is_some() && !has_regions {
         PictureKind::Cluster

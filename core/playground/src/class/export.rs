@@ -1,7 +1,6 @@
-//! The table that a course system or a form exports: in each row a student and that student's answers.
+//! Reads tables exported by a course system or form, which have a student and their answers in each row.
 //!
-//! The header is the row above the first code that has the most known headings; what is above it is a title. A later row with
-//! known headings begins another table.
+//! The header is the row above the first completion code that has the most known headings. Rows above it are titles. A later row with known headings begins another table.
 
 use super::headings::{Field, exact_field, field};
 use super::pasted;
@@ -10,10 +9,10 @@ use std::cmp::Reverse;
 use switchyard_base::order::Sort as _;
 use switchyard_import::table::records;
 
-/// A line, and the cells that begin in it.
+/// A row's line number and its cells.
 type Record = (usize, Vec<String>);
 
-/// A test for the cells that hold an answer to the exercise.
+/// A predicate for whether a cell holds an answer to the exercise.
 pub type IsAnswer<'a> = &'a dyn Fn(&str) -> bool;
 
 /// The number of columns of a list of students that are searched for a heading.
@@ -22,20 +21,20 @@ const LIST_COLUMNS_MAX: usize = 100;
 const VALUE_LIKE_HEADINGS: [&str; 4] = ["student", "学生", "submitted", "completed"];
 /// The words before the number in the first column of Moodle's grading worksheet.
 const PARTICIPANT_PREFIXES: [&str; 2] = ["Participant", "参与者"];
-/// What stands for a student in rows that are none, and in forms without a login.
+/// Labels that appear instead of a student's name in summary rows and anonymous forms.
 const NON_STUDENTS: [&str; 5] = ["anonymous", "匿名", "overall average", "总平均分", "points possible"];
 
 /// One attempt of one student.
 pub struct Attempt {
-    /// Where its row begins, counted from 1.
+    /// The line on which the row begins, counted from 1.
     pub line: usize,
-    /// As this row has the student.
+    /// The student as identified by this row.
     pub student: Student,
     /// The kind of text that names the student.
     pub origin: Origin,
-    /// The cells that may hold what was handed in.
+    /// The cells that may contain the submission.
     pub answers: Vec<String>,
-    /// Why a file of the student could not be read.
+    /// The error message, if a file of the student could not be read.
     pub read_error: Option<String>,
 }
 
@@ -55,6 +54,7 @@ pub struct Table {
 impl Table {
     /// Returns `None` for a text that is not a table, or that is better read line by line.
     pub fn parse(text: &str, is_answer: IsAnswer) -> Option<Self> {
+        // Prefer the separator that yields the most known headings, and then the most columns.
         let rank = |rows: &[Record]| match header(rows) {
             Some(index) => 1_000 * known_heading_count(&rows[index].1) + rows[index].1.len().min(999),
             None => usize::from(needs_cells(rows, is_answer)),
@@ -72,7 +72,7 @@ impl Table {
         is_continuation.then(|| Self { head: self.head.clone(), rows })
     }
 
-    /// Returns whether a heading stands for a name, an id or a mail address.
+    /// Returns whether the table has a column for a name, an ID or an email address.
     pub fn names_students(&self) -> bool {
         self.head.iter().any(|heading| !matches!(field(heading).0, Field::Answer | Field::Skipped | Field::ReadFailure))
     }
@@ -136,7 +136,7 @@ fn header(rows: &[Record]) -> Option<usize> {
     let above = rows.iter().take_while(|(_, cells)| !has_code(cells)).enumerate();
     let (index, (_, head)) = above.min_by_key(|(_, (_, cells))| Reverse(known_heading_count(cells)))?;
     let below = || rows[index + 1..].iter().map(|(_, cells)| cells);
-    // "student" may be a role, which then comes again.
+    // "student" may be a role rather than a heading, in which case it recurs in its column.
     let is_heading = |(column, cell): (usize, &String)| {
         exact_field(cell).is_some() && !below().any(|cells| cells.get(column) == Some(cell) && cells != head)
     };
@@ -146,10 +146,10 @@ fn header(rows: &[Record]) -> Option<usize> {
 
 /// Returns whether rows without a header must be read as cells: one has several lines, or an answer that is not a code.
 fn needs_cells(rows: &[Record], is_answer: IsAnswer) -> bool {
-    let is_even = rows.iter().all(|(_, cells)| cells.len() == rows[0].1.len() && cells.len() > 1);
+    let is_rectangular = rows.iter().all(|(_, cells)| cells.len() == rows[0].1.len() && cells.len() > 1);
     let cells = || rows.iter().flat_map(|(_, cells)| cells);
     let has_names = || first_answer_column(rows, is_answer).is_some_and(|column| column > 0);
-    is_even && cells().any(|cell| cell.contains('\n'))
+    is_rectangular && cells().any(|cell| cell.contains('\n'))
         || has_names() && cells().any(|cell| is_answer(cell) && !pasted::has_code(cell))
 }
 
@@ -183,7 +183,7 @@ fn read(head: &[String], rows: &[Record], is_answer: IsAnswer) -> Vec<Attempt> {
         found.order_by_key(|column| fields[*column].1);
         found
     };
-    let [ids, accounts, mut names, firsts, lasts, mails] =
+    let [ids, accounts, mut names, first_names, last_names, mails] =
         [Field::Id, Field::Account, Field::Name, Field::FirstName, Field::LastName, Field::Mail].map(columns);
     let participants = columns(Field::MoodleParticipant);
     let has_ids = [&ids, &accounts, &mails, &participants].iter().any(|columns| !columns.is_empty());
@@ -194,24 +194,24 @@ fn read(head: &[String], rows: &[Record], is_answer: IsAnswer) -> Vec<Attempt> {
     } else {
         Origin::NameList
     };
-    let is_unnamed = !has_ids && [&names, &firsts, &lasts].iter().all(|columns| columns.is_empty());
+    let is_unnamed = !has_ids && [&names, &first_names, &last_names].iter().all(|columns| columns.is_empty());
     if is_unnamed {
         let first_code = first_answer_column(rows, is_answer);
         let is_kept = |column: &usize| fields.get(*column).is_none_or(|(field, _)| *field != Field::Skipped);
         names = (0..first_code.unwrap_or(1)).filter(is_kept).collect();
     }
     let attempt = |(line, cells): &Record| {
-        let all = |columns: &[usize]| -> Vec<_> {
+        let values = |columns: &[usize]| -> Vec<_> {
             columns.iter().map(|column| cell(cells, *column)).filter(|text| !text.is_empty()).collect()
         };
-        let first = |columns: &[usize]| all(columns).into_iter().next().unwrap_or_default();
-        let name = match (first(&firsts), first(&lasts)) {
-            _ if is_unnamed => all(&names).join(" "),
-            (given, family) if !first(&names).is_empty() && (given.is_empty() || family.is_empty()) => first(&names),
-            (given, family) if family.starts_with(|letter| ('\u{3400}'..='\u{9fff}').contains(&letter)) => {
-                family + &given
+        let first = |columns: &[usize]| values(columns).into_iter().next().unwrap_or_default();
+        let name = match (first(&first_names), first(&last_names)) {
+            _ if is_unnamed => values(&names).join(" "),
+            (given_name, family_name) if !first(&names).is_empty() && (given_name.is_empty() || family_name.is_empty()) => first(&names),
+            (given_name, family_name) if family_name.starts_with(|ch| ('\u{3400}'..='\u{9fff}').contains(&ch)) => {
+                family_name + &given_name
             }
-            (given, family) => format!("{given} {family}").trim().to_owned(),
+            (given_name, family_name) => format!("{given_name} {family_name}").trim().to_owned(),
         };
         // Cleaning would take the commas out of a formatted number.
         let written_id =
@@ -219,18 +219,18 @@ fn read(head: &[String], rows: &[Record], is_answer: IsAnswer) -> Vec<Attempt> {
         let login = || accounts.iter().filter_map(written_id).find(|account| !account.contains('@'));
         // Two columns of ids may count from 1 each, so a gap in the first is not filled from the second.
         let id = ids.first().map_or_else(login, written_id).unwrap_or_default().trim().to_owned();
-        let addresses = all(&accounts).into_iter().filter(|account| account.contains('@'));
-        let mail = all(&mails).into_iter().chain(addresses).next().unwrap_or_default();
+        let addresses = values(&accounts).into_iter().filter(|account| account.contains('@'));
+        let mail = values(&mails).into_iter().chain(addresses).next().unwrap_or_default();
         let participant = first(&participants);
         let moodle_participant = participant_number(&participant).unwrap_or(&participant).to_owned();
-        let of = |wanted: fn(Field) -> bool| {
+        let cells_where = |wanted: fn(Field) -> bool| {
             let field = |column: usize| fields.get(column).map_or(Field::Answer, |(field, _)| *field);
             cells.iter().enumerate().filter(move |(column, text)| wanted(field(*column)) && !text.is_empty())
         };
         let answers: Vec<_> =
-            of(|it| !matches!(it, Field::Skipped | Field::ReadFailure)).map(|it| it.1.clone()).collect();
-        let read_error = of(|it| it == Field::ReadFailure).next().map(|it| it.1.clone());
-        let aliases = ids.iter().chain(&accounts).filter_map(written_id).chain(all(&mails)).collect();
+            cells_where(|field| !matches!(field, Field::Skipped | Field::ReadFailure)).map(|(_, text)| text.clone()).collect();
+        let read_error = cells_where(|field| field == Field::ReadFailure).next().map(|(_, text)| text.clone());
+        let aliases = ids.iter().chain(&accounts).filter_map(written_id).chain(values(&mails)).collect();
         let student = Student { name, id, mail, moodle_participant, aliases };
         let is_summary = student.label().is_empty()
             && !answers.iter().any(|cell| cell.contains("SY1.") || cell.contains('{') || is_answer(cell));

@@ -1,6 +1,6 @@
-//! What course systems and forms call their columns: Moodle, Canvas, and the forms of Google and Microsoft, in English and Chinese.
+//! The column headings of Moodle, Canvas, Google Forms and Microsoft Forms, in English and Chinese.
 
-/// What a column holds.
+/// The kind of data in a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Field {
     Id,
@@ -11,14 +11,14 @@ pub enum Field {
     LastName,
     Mail,
     MoodleParticipant,
-    /// Why a file could not be read.
+    /// The reason why a submitted file could not be read.
     ReadFailure,
-    /// Neither the student nor an answer.
+    /// A column that holds neither student details nor an answer.
     Skipped,
     Answer,
 }
 
-/// Of two columns for one field, that with the earlier heading is taken.
+/// The `|`-separated headings of each field. If two columns match one field, the heading listed earlier wins.
 const HEADINGS: [(Field, &str); 10] = [
     (
         Field::Id,
@@ -42,25 +42,25 @@ const HEADINGS: [(Field, &str); 10] = [
 fn normalise(heading: &str) -> String {
     let heading = heading.split(['(', '（']).next().unwrap_or_default().to_lowercase();
     heading
-        .split(|letter: char| !letter.is_alphanumeric())
+        .split(|ch: char| !ch.is_alphanumeric())
         .filter(|word| !word.is_empty())
         .collect::<Vec<_>>()
         .join(" ")
 }
 
-/// The field of a heading that is known word for word, and its rank among those of the field.
+/// Returns the field of a heading listed in `HEADINGS`, and its rank among that field's headings.
 pub fn exact_field(heading: &str) -> Option<(Field, usize)> {
     let heading = normalise(Some(heading).filter(|heading| heading.len() < 200)?);
-    HEADINGS.iter().find_map(|(field, all)| Some((*field, all.split('|').position(|known| known == heading)?)))
+    HEADINGS.iter().find_map(|(field, headings)| Some((*field, headings.split('|').position(|candidate| candidate == heading)?)))
 }
 
-/// The same for any heading. That of a form is a question, such as "What is your student ID?".
+/// Returns the field and rank of any heading. Falls back to keywords, because a form's heading is a question such as "What is your student ID?".
 pub fn field(heading: &str) -> (Field, usize) {
     let text = normalise(heading);
-    let has = |word: &str| text.split(' ').any(|own| own == word);
+    let has = |word: &str| text.split(' ').any(|token| token == word);
     // Moodle repeats each question and its model answer in every row.
     let is_numbered = |start: &str| text.strip_prefix(start).is_some_and(|rest| rest.trim().parse::<u32>().is_ok());
-    let asked = if ["question", "right answer", "题目", "正确答案"].into_iter().any(is_numbered) {
+    let guessed = if ["question", "right answer", "题目", "正确答案"].into_iter().any(is_numbered) {
         Field::Skipped
     } else if has("code") || has("script") || text.contains("完成码") {
         Field::Answer
@@ -77,5 +77,5 @@ pub fn field(heading: &str) -> (Field, usize) {
     } else {
         Field::Answer
     };
-    exact_field(heading).unwrap_or((asked, usize::MAX))
+    exact_field(heading).unwrap_or((guessed, usize::MAX))
 }

@@ -4,7 +4,7 @@ use super::pasted::INVISIBLE_CHARS;
 use std::collections::BTreeSet;
 use switchyard_base::order::Gather as _;
 
-/// Words that stand for a missing value, in lower case and without punctuation.
+/// Placeholders for a missing value, in lower case and without punctuation.
 const PLACEHOLDERS: &str = "na|nan|nil|no|none|null|noid|unknown|missing|pending|tbd|tba|notapplicable|notavailable|\
                             ref|value|x|xx|xxx|无|暂无|没有|未知|未填|未填写|空";
 /// Placeholders that can also be a person's name.
@@ -13,8 +13,8 @@ const GROUP_SEPARATORS: [char; 7] = [',', '.', ' ', '\'', '’', '\u{a0}', '\u{2
 /// The distance from a full-width character to its counterpart in ASCII.
 const FULL_WIDTH_OFFSET: u32 = 0xfee0;
 
-/// The largest number of zeros at the end of a single id that is put down to chance.
-const CHANCE_ZEROS_MAX: usize = 5;
+/// The maximum number of trailing zeros in a single ID that counts as a coincidence rather than rounding.
+/*>>COINCIDENTAL_ZEROS_MAX*/ const CHANCE_ZEROS_MAX: usize = 5;
 /// Excel writes 6 digits of a long number to CSV, and never stores more than 15.
 const EXCEL_PRECISIONS: [Precision; 2] =
     [Precision { min_length: 12, kept_digits: 6 }, Precision { min_length: 16, kept_digits: 15 }];
@@ -38,7 +38,7 @@ impl Id {
         parse_scientific(&text).unwrap_or_else(|| Self::Exact(whole_number(&text).unwrap_or(text)))
     }
 
-    /// Parses the ids of a whole class. Some losses only show in the company of the other ids.
+    /// Parses the IDs of a whole class. Some rounding can be detected only by comparing the IDs.
     pub fn parse_all(cells: &[&str]) -> Vec<Self> {
         let mut ids: Vec<_> = cells.iter().map(|cell| Self::parse(cell)).collect();
         let numbers: BTreeSet<_> = ids.iter().filter_map(|id| id.digits(1)).map(comparison_key).gather();
@@ -92,20 +92,20 @@ pub fn roundings(id: &str) -> Vec<String> {
     keys
 }
 
-/// Returns whether a cell for an id or a mail address is empty or says that there is none.
+/// Returns whether a cell for an ID or email address is empty or a placeholder such as `N/A`.
 pub fn is_placeholder(cell: &str) -> bool {
     let word: String = cell.to_lowercase().chars().filter(|c| c.is_alphanumeric()).collect();
     word.is_empty() || PLACEHOLDERS.split('|').any(|placeholder| placeholder == word)
 }
 
-/// Returns whether a cell for a name is empty or says that there is none.
+/// Returns whether a cell for a name is empty or a placeholder.
 pub fn is_placeholder_name(cell: &str) -> bool {
     // A nickname in a chat may consist of emoji.
     let is_symbols = !cell.is_ascii() && !cell.contains(char::is_alphanumeric);
     is_placeholder(cell) && !is_symbols && !NAME_LIKE_PLACEHOLDERS.contains(&&*cell.to_lowercase())
 }
 
-/// Of a number with at least `min_length` digits, only the first `kept_digits` survive.
+/// A loss of precision: a number with at least `min_length` digits keeps only its first `kept_digits`.
 struct Precision {
     min_length: usize,
     kept_digits: usize,
@@ -129,9 +129,9 @@ fn unwrap_cell(cell: &str) -> String {
 /// Parses `2.02701E+11`. An id such as `21E004`, with neither a fraction nor a sign, is not a number.
 fn parse_scientific(text: &str) -> Option<Id> {
     let (mantissa, exponent) = text.split_once(['e', 'E'])?;
-    let (whole, fraction) = mantissa.split_once(['.', ',']).or(exponent.starts_with('+').then_some((mantissa, "")))?;
-    let length = whole.len() + usize::from(exponent.parse::<u8>().ok()?);
-    let digits = Some(format!("{whole}{fraction}")).filter(|digits| is_digits(digits))?;
+    let (integer_part, fraction) = mantissa.split_once(['.', ',']).or(exponent.starts_with('+').then_some((mantissa, "")))?;
+    let length = integer_part.len() + usize::from(exponent.parse::<u8>().ok()?);
+    let digits = Some(format!("{integer_part}{fraction}")).filter(|digits| is_digits(digits))?;
     match digits.split_at_checked(length) {
         Some((id, rest)) => (rest.is_empty() || is_zero(rest)).then(|| Id::Exact(id.to_owned())),
         None => Some(Id::Rounded(rounded_key(&digits, length - digits.len()))),
@@ -141,8 +141,8 @@ fn parse_scientific(text: &str) -> Option<Id> {
 /// Returns the digits of `2,027,001`, `2027001.0` or `2.027.001,00`.
 fn whole_number(text: &str) -> Option<String> {
     ungroup(text).or_else(|| {
-        let (whole, fraction) = text.rsplit_once(['.', ','])?;
-        ungroup(whole).filter(|_| is_zero(fraction))
+        let (integer_part, fraction) = text.rsplit_once(['.', ','])?;
+        ungroup(integer_part).filter(|_| is_zero(fraction))
     })
 }
 

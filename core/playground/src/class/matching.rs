@@ -1,8 +1,6 @@
 //! Decides which rows are the same student. The result does not depend on the order of the rows.
 //!
-//! For every combination of the parts of an identity, the rows that agree in those parts form a group. A group is one student
-//! unless two of its rows differ in another part. So an id joins all its rows; but if two names share the id, only the id together
-//! with a name does. A name alone joins rows only where the source has nothing better.
+//! An identity has four parts: name, ID, email address and participant number. For every combination of parts, the rows that agree in those parts form a group. A group is one student unless two of its rows differ in another part. So an ID joins all its rows, but if two names share the ID, rows must agree in both ID and name. A name alone joins rows only if the source has no better identifier.
 
 use super::id::comparison_key;
 use super::student::{Origin, RosterRow, Student};
@@ -10,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::order::Gather as _;
 
 const PART_COUNT: usize = 4;
-/// The set of parts that holds only the name. Bit `n` of a set stands for part `n` of an [`Identity`].
+/// The bit set that contains only the name. Bit `n` represents part `n` of an [`Identity`].
 const NAME_ONLY: u8 = 1;
 const ALL_PARTS: u8 = (1 << PART_COUNT) - 1;
 
@@ -25,19 +23,19 @@ pub fn match_rows(rows: &[RosterRow]) -> Vec<usize> {
             }
         }
     }
-    // A chain of links can still connect two students. Of its rows, only the equal ones are joined.
+    // Transitive links can still connect two different students. In such a group, only rows with equal identities are joined.
     let mut students = Partition::new(rows.len());
     for group in group_by_key(linked.into_firsts().iter().map(|first| Some(first.to_string()))) {
         if !has_conflict(&identities, &group) {
             students.join(&group);
         }
     }
-    let whole_key = |(row, identity): (&RosterRow, &Identity)| match identity.present_parts() {
+    let full_key = |(row, identity): (&RosterRow, &Identity)| match identity.present_parts() {
         0 => None,
         NAME_ONLY => (row.origin != Origin::TableWithIds).then(|| comparison_key(&row.student.name)),
         _ => Some(identity.0.join("\n")),
     };
-    for group in group_by_key(rows.iter().zip(&identities).map(whole_key)) {
+    for group in group_by_key(rows.iter().zip(&identities).map(full_key)) {
         students.join(&group);
     }
     students.into_firsts()
@@ -55,7 +53,7 @@ pub fn find_possible_duplicates(students: &[Student], origins: &[Origin]) -> Vec
             Some(if parts == NAME_ONLY { comparison_key(&student.name) } else { key })
         };
         for group in group_by_key(students.iter().zip(&identities).map(key)) {
-            let common_parts = group.iter().fold(ALL_PARTS, |all, index| all & identities[*index].present_parts());
+            let common_parts = group.iter().fold(ALL_PARTS, |common, index| common & identities[*index].present_parts());
             // Either no further part can distinguish them all, or they agree in too much for a coincidence.
             if common_parts == parts || parts.count_ones() > 1 {
                 duplicates.join(&group);
@@ -145,7 +143,7 @@ impl Partition {
         index
     }
 
-    fn into_firsts(mut self) -> Vec<usize> {
+    /*>>into_roots*/ fn into_firsts(mut self) -> Vec<usize> {
         (0..self.parents.len()).map(|index| self.root(index)).collect()
     }
 }

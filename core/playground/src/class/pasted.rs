@@ -1,22 +1,22 @@
-//! Names and codes in a text as it was pasted: rows without a header, a list, a chat, or whole mails.
+//! Extracts names and completion codes from pasted text: rows without a header, a list, a chat, or whole emails.
 //!
-//! A code's student is the rest of its line; for a code alone in its line, the name above it; in a mail, the sender. A code
-//! that a mail program wrapped is joined again where its checksum then matches. Outside mails, a line that is neither a code
-//! nor a code's name is a student without a code, so that no student is dropped unseen.
+//! A code belongs to the student named on the rest of its line, or on the line above if the code is alone. In an email, it belongs to the sender. A code that an email client wrapped is rejoined if its checksum then matches. Outside emails, any other line counts as a student without a code, so that no student is silently dropped.
 
 use switchyard_session::exercise::{is_intact, name_in};
 
-/// What every code begins with.
+/// The prefix of every completion code.
 const CODE_PREFIX: &str = "SY1.";
-/// The most lines that a wrapped code continues in.
+/// The maximum number of continuation lines of a wrapped code.
 const WRAPS_MAX: usize = 60;
-/// The longest name and the longest code that are kept, in characters.
+/// The maximum length of a name, in characters.
 const NAME_MAX: usize = 80;
+/// The maximum length of a code, in characters.
 const CODE_MAX: usize = 4_100;
-/// What mail programs and word processors put into long words.
+/// Invisible characters that email clients and word processors insert into long words.
 pub const INVISIBLE_CHARS: [char; 5] = ['\u{ad}', '\u{200b}', '\u{200c}', '\u{2060}', '\u{feff}'];
-/// What a mail's first header is called, and words that mark a header row.
+/// The names of the sender header, which marks the start of an email.
 const SENDER: [&str; 3] = ["from:", "发件人:", "发件人："];
+/// Words that identify a header row.
 const HEADINGS: [&str; 6] = ["name", "code", "codes", "姓名", "学号", "完成码"];
 
 /// A code with its student. Either may be empty.
@@ -26,7 +26,7 @@ pub struct PastedCode {
     pub code: String,
 }
 
-/// All codes and students in the order of the text.
+/// Returns all codes and students in `text`, in order.
 pub fn read(text: &str) -> Vec<PastedCode> {
     let text = text.replace(INVISIBLE_CHARS, "").replace("\r\n", "\n");
     let lines: Vec<_> = text.split(['\n', '\r']).map(|line| line.trim_start_matches(['>', ' '])).collect();
@@ -34,8 +34,8 @@ pub fn read(text: &str) -> Vec<PastedCode> {
     let mut in_mail = false;
     let mut next = 0;
     // The student whom a code alone in its line belongs to.
-    let mut above = String::new();
-    // One more than is taken is enough to see that there are too many.
+    let mut name_above = String::new();
+    // Stop one past the limit, so that the caller can detect too many entries.
     while let Some(line) = lines.get(next).filter(|_| found.len() <= super::ENTRIES_MAX) {
         next += 1;
         let number = next;
@@ -46,7 +46,7 @@ pub fn read(text: &str) -> Vec<PastedCode> {
         if codes.is_empty() {
             let name = clean_name(sender.unwrap_or(line));
             if !name.is_empty() && (sender.is_some() || !(in_mail || found.is_empty() && is_heading(line, &name))) {
-                above.clone_from(&name);
+                name_above.clone_from(&name);
                 found.push(PastedCode { line: number, name, code: String::new() });
             }
             continue;
@@ -54,13 +54,13 @@ pub fn read(text: &str) -> Vec<PastedCode> {
         if let Some(last) = codes.last_mut().filter(|last| line.trim_end().trim_end_matches('=').ends_with(&**last)) {
             next += join_wrapped(last, &lines[next..]);
         }
-        let is_label = |own: &String| name_in(&codes[0]).is_some_and(|exercise| exercise.eq_ignore_ascii_case(own));
-        let own = Some(clean_name(&rest)).filter(|own| !in_mail && !is_label(own)).unwrap_or_default();
+        let is_label = |inline_name: &String| name_in(&codes[0]).is_some_and(|exercise| exercise.eq_ignore_ascii_case(inline_name));
+        let inline_name = Some(clean_name(&rest)).filter(|inline_name| !in_mail && !is_label(inline_name)).unwrap_or_default();
         // A row with an empty cell for the name does not belong to the row above.
-        let is_named_above = own.is_empty() && !is_row;
-        let name = if is_named_above { above.clone() } else { own };
-        if name != above {
-            above.clear();
+        let is_named_above = inline_name.is_empty() && !is_row;
+        let name = if is_named_above { name_above.clone() } else { inline_name };
+        if name != name_above {
+            name_above.clear();
         }
         found.pop_if(|last| is_named_above && last.code.is_empty() && last.name == name);
         found.extend(codes.into_iter().map(|code| PastedCode { line: number, name: name.clone(), code }));
@@ -68,24 +68,24 @@ pub fn read(text: &str) -> Vec<PastedCode> {
     found
 }
 
-/// The codes in a cell or a file. One that is wrapped is joined, also where its line breaks have become blanks.
+/// Returns the codes in a cell or file. Wrapped codes are rejoined, even if their line breaks have become spaces.
 pub fn extract_codes(text: &str) -> Vec<String> {
     if !text.contains(CODE_PREFIX) {
         return Vec::new();
     }
     let text = text.replace(INVISIBLE_CHARS, "").replace("<br>", " ").replace("<br />", " ").replace("</p><p>", " ");
     let words: Vec<_> =
-        text.split_whitespace().map(|it| it.trim_start_matches('>')).filter(|it| !it.is_empty()).collect();
-    let of_word = |(index, word): (usize, &&str)| {
+        text.split_whitespace().map(|word| word.trim_start_matches('>')).filter(|word| !word.is_empty()).collect();
+    let codes_in_word = |(index, word): (usize, &&str)| {
         let mut codes = split(word).0;
         if let Some(last) = codes.last_mut() {
             join_wrapped(last, &words[index + 1..]);
         }
         codes
     };
-    // A question may say how a code begins.
+    // The question's text may mention the start of a code, which is not a submission.
     let has_content = |code: &String| code.splitn(3, '.').nth(2).is_some_and(|content| !content.is_empty());
-    words.iter().enumerate().flat_map(of_word).filter(has_content).take(super::ENTRIES_MAX + 1).collect()
+    words.iter().enumerate().flat_map(codes_in_word).filter(has_content).take(super::ENTRIES_MAX + 1).collect()
 }
 
 /// Returns whether a cell or a file holds a code.
@@ -93,23 +93,23 @@ pub fn has_code(text: &str) -> bool {
     !extract_codes(text).is_empty()
 }
 
-/// Returns the codes in an answer. An answer that consists of the start of a code is a code that was cut.
+/// Returns the codes in an answer. An answer that is only the start of a code counts as a truncated code.
 pub fn codes_in_answer(answer: &str) -> Vec<String> {
     let codes = extract_codes(answer);
     if codes.is_empty() && split(answer).0 == [answer] { vec![answer.to_owned()] } else { codes }
 }
 
-/// The text of a cell beside its codes.
+/// Returns the text of a cell before its codes, or else after them.
 pub fn without_codes(text: &str) -> String {
     split(text).1
 }
 
-/// True when a sender stands above the first code.
+/// Returns whether a sender header precedes the first code.
 pub fn is_mail(text: &str) -> bool {
     text.lines().take_while(|line| !line.contains(CODE_PREFIX)).any(|line| sender(line).is_some())
 }
 
-/// The codes of a line, and the text before the first one or else after the last.
+/// Returns the codes in `line`, and the text before the first one or else after the last.
 fn split(line: &str) -> (Vec<String>, String) {
     let mut codes = Vec::new();
     let mut before = None;
@@ -124,13 +124,13 @@ fn split(line: &str) -> (Vec<String>, String) {
     (codes, before.filter(|before| !clean_name(before).is_empty()).unwrap_or(rest).to_owned())
 }
 
-/// The characters of base64url that a text begins with.
+/// Returns the longest prefix of `text` that consists of base64url characters.
 fn base64_prefix(text: &str) -> &str {
-    let end = text.find(|letter: char| !letter.is_ascii_alphanumeric() && letter != '-' && letter != '_');
+    let end = text.find(|ch: char| !ch.is_ascii_alphanumeric() && ch != '-' && ch != '_');
     &text[..end.unwrap_or(text.len())]
 }
 
-/// Completes a wrapped code from the lines below, and tells how many it took.
+/// Completes a wrapped `code` from the lines `below`. Returns the number of lines consumed.
 fn join_wrapped(code: &mut String, below: &[&str]) -> usize {
     let mut joined = code.clone();
     for taken in 0..=WRAPS_MAX {
@@ -139,7 +139,7 @@ fn join_wrapped(code: &mut String, below: &[&str]) -> usize {
             return taken;
         }
         match below.get(taken).map(|line| base64_prefix(line)) {
-            Some(more) if !more.is_empty() && joined.len() + more.len() <= CODE_MAX => joined += more,
+            Some(continuation) if !continuation.is_empty() && joined.len() + continuation.len() <= CODE_MAX => joined += continuation,
             _ => break,
         }
     }
@@ -158,18 +158,18 @@ fn is_heading(line: &str, name: &str) -> bool {
     line.starts_with("sep=") || name.eq_ignore_ascii_case("student") || name.split(' ').any(is_known)
 }
 
-/// The cells of a text as one name, without separators, quotes, bullets, and the timestamps of forms.
+/// Joins the cells of `text` into one name, without separators, quotes, bullets or form timestamps.
 pub fn clean_name(text: &str) -> String {
     let is_timestamp = |cell: &str| {
         let digits = cell.split(" GMT").next().unwrap_or(cell).trim().trim_end_matches(['A', 'P', 'M']);
         digits.contains(':')
             && digits.contains(['/', '-', '.'])
-            && digits.chars().all(|letter| letter.is_ascii_digit() || " :/-.T".contains(letter))
+            && digits.chars().all(|ch| ch.is_ascii_digit() || " :/-.T".contains(ch))
     };
     let cells = text.split(['\t', ',', ';', '|', '"', '，', '；']).filter(|cell| !is_timestamp(cell));
     let words: Vec<_> = cells.flat_map(str::split_whitespace).collect();
     let name = words.join(" ");
     let name = name.trim_start_matches(['*', '•', '-', '.', ':', '：', '`', ' ']);
     let name = name.trim_end_matches([':', '：', '-', '–', '—', '=', '`', '。', '(', ' ']);
-    name.chars().filter(|letter| !letter.is_control()).take(NAME_MAX).collect()
+    name.chars().filter(|ch| !ch.is_control()).take(NAME_MAX).collect()
 }

@@ -1,4 +1,4 @@
-//! The class as tables and as CSV: a row for each code, or a gradebook with a row for each student.
+//! Formats the results of a class as tables and CSV: one row per completion code, or a gradebook with one row per student.
 
 use super::{Class, ClassEntry, CodeVerdict};
 use crate::markup::{Markup, element, row, table, text};
@@ -6,10 +6,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::order::Gather as _;
 use switchyard_session::export::text_cell;
 
-/// The most exercises of a gradebook. Its size is their number times the students'.
+/// The maximum number of exercises in a gradebook, whose size is exercises times students.
 const EXERCISES_MAX: usize = 200;
 
-/// A heading in both languages, and the cell of an entry.
+/// An optional column: its English heading, its Chinese heading, and a function that returns an entry's cell.
 type Column = (&'static str, &'static str, fn(&ClassEntry) -> &str);
 
 const CODE: Column = ("Code", "完成码", |entry| &entry.code);
@@ -19,10 +19,10 @@ const MAIL: Column = ("Email", "邮箱", |entry| &entry.mail);
 const CODE_OWNER: Column = ("Code given to", "完成码所属", |entry| &entry.given_to);
 
 impl Class {
-    /// The counts in one sentence.
+    /// Returns a short summary with the numbers of students and codes.
     pub fn summary(&self) -> String {
         let students = self.entries.iter().map(|entry| entry.student).gather::<BTreeSet<_>>().len();
-        let count = |is: fn(&ClassEntry) -> bool| self.entries.iter().filter(|entry| is(entry)).count();
+        let count = |predicate: fn(&ClassEntry) -> bool| self.entries.iter().filter(|entry| predicate(entry)).count();
         let codes = count(|entry| !entry.code.is_empty());
         let solved = count(|entry| entry.verdict.is_solved());
         let identical = count(|entry| entry.identical.is_some());
@@ -36,12 +36,12 @@ impl Class {
         }
     }
 
-    /// The number of entries that could not be checked: files that were not read, damaged codes, and those of unknown exercises.
+    /// Returns the number of entries that could not be checked: unread files, damaged codes, and codes of unknown exercises.
     pub fn unchecked_count(&self) -> usize {
         self.entries.iter().filter(|entry| entry.is_unreadable()).count()
     }
 
-    /// Those of `columns` in which an entry has something. They come last, so that the others keep their places.
+    /// Returns the headings of the `columns` that are not empty, and a function that yields an entry's cells for them. These columns come last, so that the others keep their positions.
     fn extra_columns(&self, columns: &[Column]) -> (Vec<String>, impl Fn(&ClassEntry) -> Vec<String> + use<>) {
         let is_used = |(.., cell): &Column| self.entries.iter().any(|entry| !cell(entry).is_empty());
         let used: Vec<_> = columns.iter().copied().filter(is_used).collect();
@@ -54,13 +54,13 @@ impl Class {
         if self.entries.iter().all(|entry| entry.id.is_empty()) { PARTICIPANT } else { ID }
     }
 
-    /// The header, and a row for each entry.
+    /// Returns the header row, followed by one row per entry.
     pub fn rows(&self) -> Vec<Vec<String>> {
         self.rows_with(&[self.id_column(), MAIL, CODE_OWNER])
     }
 
     fn rows_with(&self, columns: &[Column]) -> Vec<Vec<String>> {
-        let (further_head, further) = self.extra_columns(columns);
+        let (extra_headings, extra_cells) = self.extra_columns(columns);
         let lang = self.lang;
         let head = lang
             .pick(["Student", "Exercise", "Result", "Identical", "Line"], ["学生", "练习", "结果", "相同的码", "行"]);
@@ -86,28 +86,28 @@ impl Class {
                 group.unwrap_or_default(),
                 entry.line.to_string(),
             ];
-            [cells, further(entry)].concat()
+            [cells, extra_cells(entry)].concat()
         };
-        [[head.map(str::to_owned).into(), further_head].concat()]
+        [[head.map(str::to_owned).into(), extra_headings].concat()]
             .into_iter()
             .chain(self.entries.iter().map(row))
             .collect()
     }
 
-    /// The same rows as a table for a page, below the notes.
+    /// Returns the notes, followed by the table of [`Self::rows`], as markup for a web page.
     pub fn table(&self) -> Markup {
         let rows = self.rows();
-        let marked = |(entry, cells): (&ClassEntry, &Vec<String>)| {
+        let styled_row = |(entry, cells): (&ClassEntry, &Vec<String>)| {
             if entry.verdict.is_solved() { row("tr.solved", cells) } else { row("tr.refused", cells) }
         };
         let head: Vec<_> = rows[0].iter().map(String::as_str).collect();
-        let codes = table("table.codes", &head, self.entries.iter().zip(&rows[1..]).map(marked).collect());
+        let codes = table("table.codes", &head, self.entries.iter().zip(&rows[1..]).map(styled_row).collect());
         let notes: Vec<_> = self.notes.iter().map(|note| text("li", note)).collect();
         let notes = (!notes.is_empty()).then(|| element("ul.guesses", notes));
         element("div", notes.into_iter().chain(self.identical()).chain([codes]).collect())
     }
 
-    /// The students of each group of identical codes.
+    /// Lists the students in each group of identical codes.
     fn identical(&self) -> Option<Markup> {
         let mut groups: BTreeMap<usize, Vec<&ClassEntry>> = BTreeMap::new();
         for (group, entry) in self.entries.iter().filter_map(|entry| Some((entry.identical?, entry))) {
@@ -126,14 +126,12 @@ impl Class {
         (!groups.is_empty()).then(|| element("ul.identical", groups.iter().map(line).collect()))
     }
 
-    /// The rows as CSV, each with its code.
+    /// Returns the rows as CSV, with a column for the codes.
     pub fn csv(&self) -> String {
         csv(&self.rows_with(&[CODE, self.id_column(), MAIL, CODE_OWNER]))
     }
 
-    /// CSV with a row for each student and a column for each exercise: 1 for solved, nothing where what was handed in could not
-    /// be read, else 0; and the sum. An exercise that is not known has no column, since its codes were not checked.
-    /// A cell is also empty, and not 0, if a row that may be the same student has solved the exercise.
+    /// Returns CSV with one row per student, one column per exercise, and the sum. A cell is 1 if the exercise is solved, and otherwise 0. It is empty instead of 0 if the submission could not be read, or if a row that may be the same student solved the exercise. Unknown exercises have no column, since their codes were not checked.
     pub fn gradebook(&self) -> String {
         let mut exercises = Vec::<&ClassEntry>::new();
         let mut students = BTreeMap::<_, Vec<_>>::new();
@@ -147,31 +145,31 @@ impl Class {
             let is_checked = may_be_solved || entry.verdict == CodeVerdict::Unsolved;
             if is_checked
                 && exercises.len() < EXERCISES_MAX
-                && exercises.iter().all(|known| known.exercise != entry.exercise)
+                && exercises.iter().all(|existing| existing.exercise != entry.exercise)
             {
                 exercises.push(entry);
             }
             students.entry(entry.student).or_default().push(entry);
         }
-        let (further_head, further) = self.extra_columns(&[self.id_column(), MAIL]);
+        let (extra_headings, extra_cells) = self.extra_columns(&[self.id_column(), MAIL]);
         let labels = exercises.iter().map(|entry| entry.label());
         let head =
             [self.lang.pick("Student", "学生")].into_iter().chain(labels).chain([self.lang.pick("Solved", "通过数")]);
         let row = |entries: &Vec<&ClassEntry>| {
             let mark = |column: &&ClassEntry| {
-                let mut own = entries.iter().filter(|it| it.exercise == column.exercise || it.exercise.is_empty());
-                let is_open = own.clone().any(|entry| entry.is_unreadable())
+                let mut attempts = entries.iter().filter(|entry| entry.exercise == column.exercise || entry.exercise.is_empty());
+                let is_undecided = attempts.clone().any(|entry| entry.is_unreadable())
                     || solved_by_group[self.duplicate_groups[entries[0].student]].contains(&*column.exercise);
-                let otherwise = if is_open { "" } else { "0" };
-                if own.any(|entry| entry.verdict.is_solved()) { "1" } else { otherwise }.to_owned()
+                let otherwise = if is_undecided { "" } else { "0" };
+                if attempts.any(|entry| entry.verdict.is_solved()) { "1" } else { otherwise }.to_owned()
             };
             let marks: Vec<_> = exercises.iter().map(mark).collect();
             let solved = marks.iter().filter(|mark| *mark == "1").count();
             let sum =
                 if solved == 0 && marks.iter().any(String::is_empty) { String::new() } else { solved.to_string() };
-            [vec![entries[0].name.clone()], marks, vec![sum], further(entries[0])].concat()
+            [vec![entries[0].name.clone()], marks, vec![sum], extra_cells(entries[0])].concat()
         };
-        let head = head.map(str::to_owned).chain(further_head).collect();
+        let head = head.map(str::to_owned).chain(extra_headings).collect();
         csv(&[head].into_iter().chain(students.values().map(row)).collect::<Vec<_>>())
     }
 }
@@ -181,13 +179,13 @@ impl ClassEntry {
         matches!(self.verdict, CodeVerdict::NotRead | CodeVerdict::Damaged | CodeVerdict::UnknownExercise)
     }
 
-    /// What tables call its exercise.
+    /// Returns the exercise's title, or else its name.
     fn label(&self) -> &str {
         if self.title.is_empty() { &self.exercise } else { &self.title }
     }
 }
 
-/// Names come from students, so no cell may be a formula.
+/// Writes `rows` as CSV. Cells are escaped against formula injection, because students supply the names.
 fn csv(rows: &[Vec<String>]) -> String {
     let mut writer = csv::Writer::from_writer(Vec::new());
     for row in rows {

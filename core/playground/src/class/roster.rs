@@ -1,4 +1,4 @@
-//! The students of a class, and the owner of the id that a code carries.
+//! Identifies the students of a class, and the owner of the student ID embedded in a completion code.
 
 use super::id::{self, Id, comparison_key};
 use super::matching::{find_possible_duplicates, group_by_key, match_rows};

@@ -68,7 +68,7 @@ fn split_sheets(text: &str) -> Vec<Sheet<'_>> {
 }
 
 fn read_workbook(text: &str, is_answer: IsAnswer, notes: &mut Notes) -> Vec<Attempt> {
-    let mut all = Vec::new();
+    let mut all_attempts = Vec::new();
     let mut lines_above = 0;
     let mut previous: Option<Table> = None;
     for Sheet { name, csv } in split_sheets(text) {
@@ -78,14 +78,14 @@ fn read_workbook(text: &str, is_answer: IsAnswer, notes: &mut Notes) -> Vec<Atte
         let has_answers = attempts.iter().any(|attempt| attempt.has_answer(is_answer));
         if has_answers || table.as_ref().is_some_and(|table| table.is_roster(previous.as_ref())) {
             notes.add(Note::ReadSheet, name);
-            all.extend(attempts.into_iter().map(|attempt| Attempt { line: lines_above + attempt.line, ..attempt }));
+            all_attempts.extend(attempts.into_iter().map(|attempt| Attempt { line: lines_above + attempt.line, ..attempt }));
             previous = table;
         } else {
             notes.add(Note::SkippedSheet, name);
         }
         lines_above += csv.lines().count();
     }
-    all
+    all_attempts
 }
 
 fn read_list(text: &str) -> Vec<Attempt> {

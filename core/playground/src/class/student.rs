@@ -4,16 +4,16 @@ use super::id::{self, Id};
 use super::notes::{Note, Notes};
 use super::pasted::clean_name;
 
-/// A student as a course system names one. Any part may be empty.
+/// A student's identifying details from a course system. Any field may be empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Student {
-    /// The whole name.
+    /// The student's full name.
     pub name: String,
     /// The id by which a gradebook is matched.
     pub id: String,
     /// The mail address.
     pub mail: String,
-    /// The number that Moodle draws for the student in one assignment. It distinguishes namesakes, but is not an id.
+    /// The number that Moodle assigns to the student for one assignment. It distinguishes students with the same name, but is not an ID.
     pub moodle_participant: String,
     /// Further ids: a course system has several.
     pub aliases: Vec<String>,

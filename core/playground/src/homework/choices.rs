@@ -1,30 +1,36 @@
-//! The choices that a student makes in working a schedule out.
+//! The scheduling decisions that a student makes when solving an exercise by hand.
 //!
-//! The choices are read off a finished schedule. They show the working, and where a tie had to be broken. They know
-//! neither I/O nor context switches: with those they are not printed, and only estimate the ties.
+//! The decisions are derived from a finished schedule. They provide the worked solution, and show where a tie had to be broken. They ignore I/O and context switches; if a table has those, the decisions are not printed and only estimate the ties.
 
 use crate::jobs::{Discipline, Job, Method, Rules, Schedule};
 use switchyard_base::clock::Time;
 
-/// A moment at which several jobs are ready.
+/// A scheduling decision: a time at which several jobs are ready, and the job that was chosen.
 pub struct Choice {
     pub at: Time,
     pub chosen: usize,
-    /// The places of the ready jobs, the chosen one among them, each with the fraction that the method compares.
-    pub ready: Vec<(usize, [u64; 2])>,
+    /// The indices of the ready jobs, including the chosen one, each with the value that the method compares.
+    pub ready: Vec<(usize, Fraction)>,
+}
+
+/// An exact ratio of two integers.
+#[derive(Clone, Copy)]
+pub struct Fraction {
+    pub numerator: u64,
+    pub denominator: u64,
 }
 
 impl Method {
-    /// The choices in the order of time: whenever a job starts, and at each arrival that could preempt.
+    /// Returns the decisions in time order: one whenever a job starts, and one at each arrival that could preempt.
     pub(super) fn choices(self, jobs: &[Job], schedule: &Schedule) -> Vec<Choice> {
         let mut choices = Vec::new();
         for bar in &schedule.bars {
-            let mut moment = Some(bar.start);
-            while let Some(at) = moment {
+            let mut next_time = Some(bar.start);
+            while let Some(at) = next_time {
                 let ready = (0..jobs.len()).filter(|job| jobs[*job].arrival <= at && at < schedule.times[*job].end);
                 let ready = ready.map(|job| (job, self.rank(&jobs[job], at, run_time_before(schedule, job, at))));
                 choices.push(Choice { at, chosen: bar.job, ready: ready.collect() });
-                moment = jobs
+                next_time = jobs
                     .iter()
                     .map(|job| job.arrival)
                     .filter(|next| self.preempts() && at < *next && *next < bar.end)
@@ -35,18 +41,19 @@ impl Method {
         choices
     }
 
-    /// What the method compares of a job that has run so long, as a fraction. Only its equality matters for priorities.
-    fn rank(self, job: &Job, at: Time, run: u64) -> [u64; 2] {
-        match self {
-            Self::Hrrn => [at.since(job.arrival).0 + job.burst.0, job.burst.0],
-            Self::Feedback | Self::Of(Discipline::Fcfs | Discipline::RoundRobin) => [job.arrival.0, 1],
-            Self::Of(Discipline::Sjf | Discipline::Srtf) => [job.burst.0 - run, 1],
-            Self::Of(Discipline::Edf) => [job.deadline.unwrap_or(Time::NEVER).0, 1],
-            Self::Of(_) => [job.priority.map_or(u64::MAX, |priority| u64::from(priority.cast_unsigned())), 1],
+    /// Returns the value by which the method compares `job` at time `at`, after it has run for `run` microseconds. Priorities are only tested for equality.
+    fn rank(self, job: &Job, at: Time, run: u64) -> Fraction {
+let integer = |numerator| Fraction { numerator, denominator: 1 };
+match self {
+Self::Hrrn => Fraction { numerator: at.since(job.arrival).0 + job.burst.0, denominator: job.burst.0 },
+Self::Feedback | Self::Of(Discipline::Fcfs | Discipline::RoundRobin) => integer(job.arrival.0),
+Self::Of(Discipline::Sjf | Discipline::Srtf) => integer(job.burst.0 - run),
+Self::Of(Discipline::Edf) => integer(job.deadline.unwrap_or(Time::NEVER).0),
+Self::Of(_) => integer(job.priority.map_or(u64::MAX, |priority| u64::from(priority.cast_unsigned()))),
         }
     }
 
-    /// How often a rule for ties decides. In round robin that is an arrival just as a quantum ends.
+    /// Returns the number of decisions that need a tie-breaking rule. In round robin, a tie is an arrival just as a quantum ends.
     pub(super) fn tie_count(self, jobs: &[Job], rules: Rules, schedule: &Schedule) -> usize {
         if self == Self::Feedback {
             return 0;
@@ -66,13 +73,13 @@ impl Method {
 
 impl Choice {
     fn is_tie(&self) -> bool {
-        let Some((_, [a, b])) = self.ready.iter().find(|(job, _)| *job == self.chosen) else { return false };
-        let product = |a: &u64, b: &u64| u128::from(*a) * u128::from(*b);
-        self.ready.iter().any(|(job, [c, d])| *job != self.chosen && product(a, d) == product(c, b))
+        let Some((_, chosen)) = self.ready.iter().find(|(job, _)| *job == self.chosen) else { return false };
+        let cross_product = |a: &Fraction, b: &Fraction| u128::from(a.numerator) * u128::from(b.denominator);
+self.ready.iter().any(|(job, other)| *job != self.chosen && cross_product(chosen, other) == cross_product(other, chosen))
     }
 }
 
-/// How long a job has run before a moment, in microseconds.
+/// Returns how long `job` has run before the time `at`, in microseconds.
 fn run_time_before(schedule: &Schedule, job: usize, at: Time) -> u64 {
     let before = schedule.bars.iter().filter(|bar| bar.job == job && bar.start < at);
     before.map(|bar| bar.end.min(at).since(bar.start).0).sum()

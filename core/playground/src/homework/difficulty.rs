@@ -1,14 +1,14 @@
-//! The difficulty of a schedule: what a student has to notice in working it out.
+//! Defines when a variant of a job table is as difficult to solve by hand as the original.
 //!
 //! A variant is as difficult as the teacher's table when under each policy
 //!
-//! - its Gantt chart has as many bars, and so as many preemptions, and as many idle gaps;
+//! - its Gantt chart has the same number of bars (and so of preemptions) and of idle gaps;
 //! - some job overtakes another if and only if one does in the table;
-//! - under EDF as many jobs miss their deadlines;
-//! - a rule for ties decides no more often;
-//! - and policies that run the table's jobs in different orders do so in the variant, too.
+//! - under EDF, the same number of jobs miss their deadlines;
+//! - it needs no more tie-breaks;
+//! - and policies that run the table's jobs in different orders also do so in the variant.
 //!
-//! The ranges of the numbers are the matter of `walk.rs`.
+//! The allowed ranges of the numbers are defined in `walk.rs`.
 
 use super::BARS_MAX;
 use crate::jobs::{Bar, Discipline, JobSet, Method, Solution};
@@ -18,15 +18,15 @@ pub struct Difficulty {
     parts: Vec<Part>,
 }
 
-/// The table under one policy.
-struct Part {
+/// The solution and difficulty of a table under one policy.
+/*>>PolicyDifficulty*/ struct Part {
     method: Method,
     shape: Shape,
     ties: usize,
     solution: Solution,
 }
 
-/// What must be equal.
+/// The properties of a schedule that a variant must share with the original table.
 #[derive(PartialEq, Eq)]
 struct Shape {
     bars: usize,
@@ -36,26 +36,26 @@ struct Shape {
 }
 
 impl Difficulty {
-    /// `None` when a chart is too long to be drawn by hand.
-    pub fn of(set: &JobSet, methods: &[Method]) -> Option<Self> {
+    /// Measures the difficulty of `set`. Returns `None` if a Gantt chart is too long to draw by hand.
+    /*>>new*/ pub fn of(set: &JobSet, methods: &[Method]) -> Option<Self> {
         let parts = methods.iter().map(|method| Part::of(*method, set)).collect::<Option<_>>()?;
         Some(Self { parts })
     }
 
-    /// The schedules of the table itself.
+    /// Returns the solutions of the original table.
     pub fn solutions(&self) -> Vec<Solution> {
         self.parts.iter().map(|part| part.solution.clone()).collect()
     }
 
-    /// The schedules of these jobs, if they are as difficult.
+    /// Returns the solutions of `set`, if it is as difficult as the original table.
     pub fn matched_by(&self, set: &JobSet) -> Option<Vec<Solution>> {
         let mut solutions: Vec<Solution> = Vec::new();
-        for model in &self.parts {
-            let part = Part::of(model.method, set)?;
-            let merges = self.parts.iter().zip(&solutions).any(|(earlier, solution)| {
-                is_same_order(solution, &part.solution) && !is_same_order(&earlier.solution, &model.solution)
+        for original in &self.parts {
+            let part = Part::of(original.method, set)?;
+            let loses_distinction = self.parts.iter().zip(&solutions).any(|(earlier, solution)| {
+                is_same_order(solution, &part.solution) && !is_same_order(&earlier.solution, &original.solution)
             });
-            if part.shape != model.shape || part.ties > model.ties || merges {
+            if part.shape != original.shape || part.ties > original.ties || loses_distinction {
                 return None;
             }
             solutions.push(part.solution);
@@ -65,7 +65,7 @@ impl Difficulty {
 }
 
 impl Part {
-    fn of(method: Method, set: &JobSet) -> Option<Self> {
+    /*>>new*/ fn of(method: Method, set: &JobSet) -> Option<Self> {
         let jobs = &set.jobs;
         let rules = set.settings.rules;
         let solution = set.solve(method).ok()?.filter(|solution| solution.schedule.bars.len() <= BARS_MAX)?;

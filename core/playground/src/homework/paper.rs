@@ -1,18 +1,18 @@
 //! The pages of homework: a student's sheet with blanks, and the same page with the answers and their working.
 
-use super::choices::Choice;
+use super::choices::{Choice, Fraction};
 use super::{Homework, Sheet, mean_weighted_turnaround, walk, weighted_turnaround};
 use crate::jobs::table::{Column, number, rows_of};
 use crate::jobs::{Discipline, Job, JobSet, Level, Method, Schedule, Solution, Times};
 use crate::markup::{Lang, Markup, element, row, table, text};
 use switchyard_base::clock::{Duration, Time};
 
-/// The bars of a Gantt chart by their widths. A page's policy allows no style attribute, and a bar needs room for its name.
+/// The selectors of Gantt chart bars, by width. Widths are CSS classes because the page's content security policy forbids `style` attributes, and each bar must fit its name.
 const BARS: [&str; 8] = ["li.w1", "li.w2", "li.w3", "li.w4", "li.w5", "li.w6", "li.w7", "li.w8"];
-/// What ratios are rounded to, in millionths.
+/// The precision to which ratios are rounded, in millionths.
 const HUNDREDTH: u64 = 10_000;
 
-/// What a column of the table of jobs is called.
+/// Returns the heading of a column of the job table.
 pub fn heading(column: Column, lang: Lang) -> &'static str {
     match column {
         Column::Name => lang.pick("Job", "作业"),
@@ -23,12 +23,12 @@ pub fn heading(column: Column, lang: Lang) -> &'static str {
     }
 }
 
-/// The page that a student gets.
+/// Builds the student's page, with blanks for the answers.
 pub fn questions(homework: &Homework, sheet: &Sheet) -> Markup {
     let lang = homework.lang;
     let task = instructions(lang, &sheet.set);
     let formulas = formulas(lang, &sheet.set);
-    let part = |method: &Method| {
+    let section = |method: &Method| {
         let blank = |name: &str| [name, "", "", "", ""].map(str::to_owned);
         let mut rows: Vec<_> = sheet.set.jobs.iter().map(|job| row("tr", &blank(&job.name))).collect();
         let mut means = blank(lang.pick("Mean", "平均"));
@@ -41,15 +41,15 @@ pub fn questions(homework: &Homework, sheet: &Sheet) -> Markup {
         sheet,
         &homework.title,
         &[task, formulas].join(lang.pick(" ", "")),
-        homework.methods.iter().map(part).collect(),
+        homework.methods.iter().map(section).collect(),
     )
 }
 
-/// The page that the teacher keeps.
+/// Builds the teacher's page, with the worked answers.
 pub fn answers(homework: &Homework, sheet: &Sheet) -> Markup {
     let lang = homework.lang;
     let jobs = &sheet.set.jobs[..];
-    let part = |(method, solution): (&Method, &Solution)| {
+    let section = |(method, solution): (&Method, &Solution)| {
         let mut content = vec![gantt(lang, jobs, solution)];
         let schedule = &solution.schedule;
         let is_plain = !sheet.set.has_io() && homework.settings.context_switch.is_zero();
@@ -63,7 +63,7 @@ pub fn answers(homework: &Homework, sheet: &Sheet) -> Markup {
         sheet,
         &title,
         &formulas(lang, &sheet.set),
-        homework.methods.iter().zip(&sheet.solutions).map(part).collect(),
+        homework.methods.iter().zip(&sheet.solutions).map(section).collect(),
     )
 }
 
@@ -106,7 +106,7 @@ fn formulas(lang: Lang, set: &JobSet) -> String {
     )
 }
 
-fn page(homework: &Homework, sheet: &Sheet, title: &str, words: &str, parts: Vec<Markup>) -> Markup {
+fn page(homework: &Homework, sheet: &Sheet, title: &str, intro: &str, parts: Vec<Markup>) -> Markup {
     let lang = homework.lang;
     let number = sheet.number;
     let seed = homework.seed;
@@ -114,24 +114,24 @@ fn page(homework: &Homework, sheet: &Sheet, title: &str, words: &str, parts: Vec
         "" => text("p.unnamed", lang.pick("Name", "姓名")),
         name => text("p.student", name),
     };
-    let mark = lang.pick(format!("Sheet {number} · seed {seed}"), format!("第 {number} 份 · 种子 {seed}"));
-    let head = element("div.head", vec![text("h2", title), student, text("p.mark", &mark)]);
-    let given = element("div.given", vec![jobs(lang, &sheet.set), text("p", words)]);
-    element("article.paper", [head, given].into_iter().chain(parts).collect())
+    let sheet_label = lang.pick(format!("Sheet {number} · seed {seed}"), format!("第 {number} 份 · 种子 {seed}"));
+    let head = element("div.head", vec![text("h2", title), student, text("p.mark", &sheet_label)]);
+    let problem = element("div.given", vec![jobs(lang, &sheet.set), text("p", intro)]);
+    element("article.paper", [head, problem].into_iter().chain(parts).collect())
 }
 
-/// The table of jobs, without its empty columns.
+/// Builds the job table, without its empty columns.
 fn jobs(lang: Lang, set: &JobSet) -> Markup {
     let rows = rows_of(set);
     let is_used = |column: &Column| rows.iter().any(|row| !row[column.place()].is_empty());
     let columns: Vec<_> = Column::ALL.into_iter().filter(is_used).collect();
     let head: Vec<_> = columns.iter().map(|column| heading(*column, lang)).collect();
     let cells = |cells: &[String; 5]| columns.iter().map(|column| cells[column.place()].clone()).collect::<Vec<_>>();
-    table("table", &head, rows.iter().map(|one| row("tr", &cells(one))).collect())
+    table("table", &head, rows.iter().map(|values| row("tr", &cells(values))).collect())
 }
 
-/// What stands under a policy's name, after the rule that textbooks settle differently.
-fn part(homework: &Homework, method: Method, content: Vec<Markup>) -> Markup {
+/// Builds the section for one policy: its name, the conventions on which textbooks differ, and `content`.
+/*>>policy_section*/ fn part(homework: &Homework, method: Method, content: Vec<Markup>) -> Markup {
     let lang = homework.lang;
     let settings = &homework.settings;
     let rules = homework.settings.rules;
@@ -202,12 +202,12 @@ fn results(lang: Lang, rows: Vec<Markup>) -> Markup {
     table("table.results", &head, rows)
 }
 
-/// A Gantt chart as textbooks draw it: one strip, with the time below each boundary.
+/// Builds a textbook-style Gantt chart: one strip, with the time below each boundary.
 fn gantt(lang: Lang, jobs: &[Job], solution: &Solution) -> Markup {
     let schedule = &solution.schedule;
     let longest = schedule.bars.iter().map(|bar| bar.end.since(bar.start).0).max().unwrap_or(1);
     let mut items = Vec::new();
-    let mut free = 0;
+    let mut previous_end = 0;
     let mut add = |name: Markup, start: u64, end: u64| {
         let width = ((end - start) * BARS.len() as u64).div_ceil(longest).clamp(1, BARS.len() as u64);
         let mut content = vec![text("span", &number(start)), name];
@@ -216,68 +216,68 @@ fn gantt(lang: Lang, jobs: &[Job], solution: &Solution) -> Markup {
         items.push(element(BARS[width as usize - 1], content));
     };
     for bar in &schedule.bars {
-        let ready = solution.idle_until(jobs, Time(free)).min(bar.start).0;
-        let gaps = [(lang.pick("idle", "空闲"), free, ready), (lang.pick("switch", "切换"), ready, bar.start.0)];
+        let ready = solution.idle_until(jobs, Time(previous_end)).min(bar.start).0;
+        let gaps = [(lang.pick("idle", "空闲"), previous_end, ready), (lang.pick("switch", "切换"), ready, bar.start.0)];
         for (name, start, end) in gaps.into_iter().filter(|(_, start, end)| start < end) {
             add(text("i", name), start, end);
         }
         add(text("b", &jobs[bar.job].name), bar.start.0, bar.end.0);
-        free = bar.end.0;
+        previous_end = bar.end.0;
     }
     element("ol.gantt", items)
 }
 
-/// The numbers that a policy compares, where the table of jobs does not show them.
+/// Lists the values that `method` compares at each decision, if the job table does not show them.
 fn choices(lang: Lang, method: Method, jobs: &[Job], schedule: &Schedule) -> Option<Markup> {
-    let what = match method {
+    let label = match method {
         Method::Hrrn => lang.pick("response ratios", "响应比"),
         Method::Of(Discipline::Srtf) => lang.pick("remaining times", "剩余时间"),
         _ => return None,
     };
-    let figure = |&(job, [above, below]): &(usize, [u64; 2])| match method {
+    let format_value = |&(job, Fraction { numerator, denominator }): &(usize, Fraction)| match method {
         Method::Hrrn => {
-            let waited = number(above - below);
-            let burst = number(below);
-            let ratio = above as f64 / below as f64;
+            let waited = number(numerator - denominator);
+            let burst = number(denominator);
+            let ratio = numerator as f64 / denominator as f64;
             format!("{} ({waited} + {burst}) ÷ {burst} {}", jobs[job].name, format_result(ratio, HUNDREDTH))
         }
-        _ => format!("{} = {}", jobs[job].name, number(above)),
+        _ => format!("{} = {}", jobs[job].name, number(numerator)),
     };
     let line = |choice: &Choice| {
-        let figures: Vec<_> = choice.ready.iter().map(figure).collect();
+        let values: Vec<_> = choice.ready.iter().map(format_value).collect();
         let at = number(choice.at.0);
-        let figures = figures.join(lang.pick(", ", "，"));
+        let values = values.join(lang.pick(", ", "，"));
         let chosen = &jobs[choice.chosen].name;
         let line = lang.pick(
-            format!("At {at}, {what}: {figures} → {chosen}"),
-            format!("时刻 {at} 的{what}：{figures} → {chosen}"),
+            format!("At {at}, {label}: {values} → {chosen}"),
+            format!("时刻 {at} 的{label}：{values} → {chosen}"),
         );
         text("li", &line)
     };
     Some(element("ul.choices", method.choices(jobs, schedule).iter().map(line).collect()))
 }
 
-/// Each job's figures as the sums that give them, and their means.
+/// Builds result rows that show the calculation of each job's metrics and of their means.
 fn worked_solution(lang: Lang, set: &JobSet, schedule: &Schedule) -> Vec<Markup> {
     let jobs = &set.jobs;
-    let of_job = |(job, times): (&Job, &Times)| {
+    let job_row = |(job, times): (&Job, &Times)| {
         let [arrival, burst, end, turnaround, wait] =
             [job.arrival.0, job.burst.0, times.end.0, times.turnaround.0, times.waiting.0].map(number);
         let io = times.turnaround.saturating_sub(job.burst + times.waiting);
         let io = if io.is_zero() { String::new() } else { format!(" − {}", number(io.0)) };
-        let sums = [
+        let calculations = [
             format!("{end} − {arrival} = {turnaround}"),
             format!("{turnaround} ÷ {burst} {}", format_result(weighted_turnaround(job, times), HUNDREDTH)),
             format!("{turnaround} − {burst}{io} = {wait}"),
         ];
-        row("tr", &[&[job.name.clone(), end][..], &sums].concat())
+        row("tr", &[&[job.name.clone(), end][..], &calculations].concat())
     };
     let count = jobs.len();
-    // Two more decimals than the table has.
+    // Show two more decimals than the table has.
     let unit = (10_u64.pow(walk::time_step(set).ilog10()) / 100).max(1);
-    let mean = |of: fn(&Times) -> Duration| {
-        let sum = schedule.times.iter().map(|times| of(times).0).sum();
-        format!("{} ÷ {count} {}", number(sum), format_result(schedule.mean(of), unit))
+    let mean = |metric: fn(&Times) -> Duration| {
+        let sum = schedule.times.iter().map(|times| metric(times).0).sum();
+        format!("{} ÷ {count} {}", number(sum), format_result(schedule.mean(metric), unit))
     };
     let weighted = mean_weighted_turnaround(jobs, schedule);
     let means = [
@@ -291,16 +291,16 @@ fn worked_solution(lang: Lang, set: &JobSet, schedule: &Schedule) -> Vec<Markup>
         ),
         mean(|times| times.waiting),
     ];
-    jobs.iter().zip(&schedule.times).map(of_job).chain([row("tr.means", &means)]).collect()
+    jobs.iter().zip(&schedule.times).map(job_row).chain([row("tr.means", &means)]).collect()
 }
 
-/// `= 2.5` or `≈ 2.33`, rounded to `unit` millionths.
+/// Formats `value` as `= 2.5` or `≈ 2.33`, rounded to `unit` millionths.
 fn format_result(value: f64, unit: u64) -> String {
     let shown = rounded(value, unit);
     format!("{} {}", if (shown as f64 - value * 1e6).abs() < 1e-3 { '=' } else { '≈' }, number(shown))
 }
 
-/// In millionths. Halves go up, as at school, also where a float falls just short of one.
+/// Returns `value` in millionths, rounded to a multiple of `unit`. Halves round up, even if the float is slightly below the half.
 fn rounded(value: f64, unit: u64) -> u64 {
     (value * 1e6 / unit as f64 + 0.500_001) as u64 * unit
 }

@@ -1,12 +1,8 @@
-//! The search for variants: a random walk that starts at the teacher's table, changes a number or two, and keeps the change
-//! if the difficulty is the same. Drawing whole tables would hardly ever meet the counts of several policies at once.
+//! Searches for homework variants by a random walk. It starts at the teacher's table, changes one or two numbers, and keeps the change if the difficulty is the same. Independent random tables would rarely match the difficulty under several policies at once.
 //!
-//! Jobs keep their names and their order of arrival, and the first arrival stays. Bursts, the span of the arrivals and the
-//! times to the deadlines stay in the table's ranges, widened by a quarter; the sum of the bursts stays within a fifth.
-//! Priorities are shuffled. Whole numbers stay whole, and others get no more decimals. I/O bursts keep their lengths, and
-//! their share of the way through their job's work.
+//! Jobs keep their names and arrival order, and the first arrival is fixed. Bursts, the span of the arrivals and relative deadlines stay in the table's ranges, widened by a quarter. The sum of the bursts changes by at most a fifth. Priorities are shuffled. Integers stay integers, and other numbers get no more decimals. I/O bursts keep their lengths and their relative positions within their job.
 //!
-//! Every draw here is part of a stored format: sheets that were handed out must come out again. A test pins them.
+//! The sequence of random draws must not change, because sheets that were handed out must be reproducible. A test pins them.
 
 use super::difficulty::Difficulty;
 use crate::jobs::{Job, JobSet, Method, Solution};
@@ -14,36 +10,37 @@ use std::ops::RangeInclusive;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
 
-/// The changes that are tried between two sheets, for each job: at least, and before the search gives up.
+/// The minimum number of changes tried between two sheets, per job.
 const TRIES_MIN: usize = 12;
+/// The number of changes tried per job before the search gives up.
 const TRIES_MAX: usize = 400;
 
-/// Where the search stands.
+/// The state of the random walk.
 pub struct VariantSearch {
     rng: Rng,
     difficulty: Difficulty,
     ranges: Ranges,
     table: JobSet,
-    /// Invariant: as difficult as the table, with these schedules.
+    /// The current variant. Invariant: it is as difficult as `table`, and `solutions` holds its schedules.
     jobs: Vec<Job>,
     solutions: Vec<Solution>,
     /// The schedules of the table and of each sheet so far.
     taken: Vec<Vec<Solution>>,
 }
 
-/// What numbers may be, in multiples of `step`.
+/// The allowed ranges of a variant's numbers, in multiples of `step`.
 struct Ranges {
-    /// In microseconds.
+    /// The granularity of all times, in microseconds.
     step: u64,
     burst: RangeInclusive<u64>,
     work: RangeInclusive<u64>,
     arrival: RangeInclusive<u64>,
-    /// From an arrival to its deadline.
+    /// The range of the time from a job's arrival to its deadline.
     due: RangeInclusive<u64>,
 }
 
 impl VariantSearch {
-    /// `None` when the table has no difficulty: see [`Difficulty::of`].
+    /// Starts a search at `table`. Returns `None` if its [`Difficulty`] cannot be measured, because a Gantt chart is too long.
     pub fn new(table: JobSet, methods: &[Method], seed: u32) -> Option<Self> {
         let difficulty = Difficulty::of(&table, methods)?;
         let jobs = table.jobs.clone();
@@ -60,7 +57,7 @@ impl VariantSearch {
         })
     }
 
-    /// The next variant whose answers cannot be copied from an earlier one.
+    /// Returns the next variant whose answers cannot be copied from an earlier one.
     pub fn next_variant(&mut self) -> Option<(JobSet, Vec<Solution>)> {
         for tries in 1..=TRIES_MAX * self.jobs.len() {
             self.try_a_change();
@@ -72,7 +69,7 @@ impl VariantSearch {
         None
     }
 
-    /// True when under each policy the completion times are those of no earlier sheet.
+    /// Returns whether the completion times differ from those of every earlier sheet, under each policy.
     fn is_new(&self) -> bool {
         let ends_alike = |(a, b): (&Solution, &Solution)| {
             a.schedule.times.iter().zip(&b.schedule.times).all(|(a, b)| a.end == b.end)
@@ -92,13 +89,13 @@ impl VariantSearch {
         }
     }
 
-    /// These jobs with the table's I/O; `None` when a CPU burst would vanish.
+    /// Adds the table's I/O bursts to `jobs`, at scaled positions. Returns `None` if a CPU burst would vanish.
     fn with_io(&self, jobs: &[Job]) -> Option<JobSet> {
         let mut set = JobSet { jobs: jobs.to_vec(), io: self.table.io.clone(), settings: self.table.settings.clone() };
         let step = self.ranges.step;
-        for ((bursts, model), job) in set.io.iter_mut().zip(&self.table.jobs).zip(jobs) {
+        for ((bursts, original), job) in set.io.iter_mut().zip(&self.table.jobs).zip(jobs) {
             for burst in bursts {
-                let steps = u128::from(burst.after.0) * u128::from(job.burst.0 / step) / u128::from(model.burst.0);
+                let steps = u128::from(burst.after.0) * u128::from(job.burst.0 / step) / u128::from(original.burst.0);
                 let after = Duration(steps as u64 * step);
                 (after.is_zero() == burst.after.is_zero()).then(|| burst.after = after)?;
             }
@@ -109,6 +106,7 @@ impl VariantSearch {
     fn mutate_jobs(&mut self) -> Vec<Job> {
         let Self { rng, ranges, jobs: before, .. } = self;
         let mut jobs = before.clone();
+        // Pick two jobs and a kind of mutation. A kind that does not apply redraws the burst of job `a`.
         let [a, b, kind] = [jobs.len(), jobs.len(), 6].map(|count| rng.below(count as u64) as usize);
         let mut draw =
             |range: &RangeInclusive<u64>| (range.start() + rng.below(range.end() - range.start() + 1)) * ranges.step;
@@ -143,14 +141,14 @@ impl VariantSearch {
 }
 
 impl Ranges {
-    fn of(table: &JobSet) -> Self {
+    /*>>from_table*/ fn of(table: &JobSet) -> Self {
         let jobs = &table.jobs;
         let step = time_step(table);
-        let bounds = |of: fn(&Job) -> Option<u64>| {
-            let all = jobs.iter().filter_map(of).map(|micros| micros / step);
-            (all.clone().min().unwrap_or(1), all.max().unwrap_or(1))
+        let bounds = |field: fn(&Job) -> Option<u64>| {
+            let values = jobs.iter().filter_map(field).map(|micros| micros / step);
+            (values.clone().min().unwrap_or(1), values.max().unwrap_or(1))
         };
-        let widened = |(least, most): (u64, u64)| least - least / 4..=most + most.div_ceil(4);
+        let widened = |(min, max): (u64, u64)| min - min / 4..=max + max.div_ceil(4);
         let (first, last) = bounds(|job| Some(job.arrival.0));
         let work = jobs.iter().map(|job| job.burst.0).sum::<u64>() / step;
         Self {
@@ -162,19 +160,19 @@ impl Ranges {
         }
     }
 
-    /// Where a job may arrive without passing or meeting another. Never empty: it holds the present arrival.
+    /// Returns the arrival times that `job` can move to without reaching or passing another arrival. The range always contains its current arrival.
     fn between_neighbours(&self, jobs: &[Job], job: usize) -> RangeInclusive<u64> {
-        let own = jobs[job].arrival.0 / self.step;
-        let all = jobs.iter().map(|job| job.arrival.0 / self.step);
-        let earliest = all.clone().filter(|other| *other < own).max().map_or(own, |before| before + 1);
-        earliest..=all.filter(|other| *other > own).min().map_or(*self.arrival.end(), |after| after - 1)
+        let current = jobs[job].arrival.0 / self.step;
+        let values = jobs.iter().map(|job| job.arrival.0 / self.step);
+        let earliest = values.clone().filter(|other| *other < current).max().map_or(current, |before| before + 1);
+        earliest..=values.filter(|other| *other > current).min().map_or(*self.arrival.end(), |after| after - 1)
     }
 }
 
-/// The largest of 1, 0.5, 0.1, 0.05 and so on that divides all times of the table, in microseconds.
+/// Returns the largest of 1, 0.5, 0.1, 0.05 and so on that divides all times of the table, in microseconds.
 pub fn time_step(set: &JobSet) -> u64 {
-    let of_job = |job: &Job| [job.arrival.0, job.burst.0, job.deadline.unwrap_or_default().0];
-    let times = || set.jobs.iter().flat_map(of_job).chain(set.io.iter().flatten().map(|burst| burst.after.0));
+    let job_times = |job: &Job| [job.arrival.0, job.burst.0, job.deadline.unwrap_or_default().0];
+    let times = || set.jobs.iter().flat_map(job_times).chain(set.io.iter().flatten().map(|burst| burst.after.0));
     let mut steps = (1..=6).rev().flat_map(|power| [10_u64.pow(power), 10_u64.pow(power) / 2]);
     steps.find(|step| times().all(|time| time.is_multiple_of(*step))).unwrap_or(1)
 }

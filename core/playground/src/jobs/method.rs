@@ -7,17 +7,17 @@ use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Family, Policy, Value};
 use switchyard_policies::queue::{LevelDiscipline, Queue, QueuePolicy};
 
-/// The most levels of a feedback queue that is worked by hand.
+/// The maximum number of levels in a feedback queue, so that it can be solved by hand.
 const LEVELS_MAX: usize = 8;
-/// The longest word of a link's view.
+/// The maximum length of one value in the view state of a share link.
 const WORD_MAX: usize = 64;
 
-/// A [`Discipline`], or one that the released enum lacks.
+/// A scheduling method: a [`Discipline`], or one that was added after that enum was released.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Method {
-    /// One of the released ones.
-    Of(Discipline),
+    /// One of the basic textbook disciplines.
+    /*>>Basic*/ Of(Discipline),
     /// Highest response ratio next.
     Hrrn,
     /// A multilevel feedback queue.
@@ -35,18 +35,18 @@ pub enum Level {
     Sjf,
 }
 
-/// [`Rules`], and what that released struct has no field for.
+/// The scheduling settings: [`Rules`], plus those added after that struct was released.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
-    /// The released ones.
+    /// The quantum and the ordering conventions.
     pub rules: Rules,
-    /// The time between two jobs.
+    /// The time needed to switch from one job to another.
     pub context_switch: Duration,
     /// Whether SJF and SRTF compare the next CPU burst instead of the whole job.
     pub next_burst: bool,
-    /// Under preemptive priority and in the feedback queue, whether a preempted job goes to the back.
+    /// Whether a preempted job goes to the back of its queue, under preemptive priority and in the feedback queue.
     pub preempted_to_back: bool,
-    /// Those of the feedback queue, the highest first. Invariant: not empty.
+    /// The levels of the feedback queue, highest first. Invariant: not empty.
     pub levels: Vec<Level>,
 }
 
@@ -69,7 +69,7 @@ impl Level {
         words.map(level).collect::<Option<Vec<_>>>().filter(|levels| (1..=LEVELS_MAX).contains(&levels.len()))
     }
 
-    /// Writes them.
+    /// Formats `levels` in the syntax of [`Self::parse_all`].
     pub fn format_all(levels: &[Self]) -> String {
         let word = |level: &Self| match level {
             Self::Quantum(quantum) => number(quantum.0),
@@ -81,28 +81,28 @@ impl Level {
 }
 
 impl Settings {
-    /// As a word of a link's view, such as `3;after;back;levels=1 2`. What it has no room for, only the scenario tells.
+    /// Encodes the settings for a share link, such as `3;after;back;levels=1 2`. Settings that do not fit are stored only in the scenario.
     pub fn to_link_word(&self) -> String {
         let flags = [(self.next_burst, ";burst"), (self.preempted_to_back, ";back")];
-        let word = table::rules_text(&self.rules) + &flags.iter().filter(|it| it.0).map(|it| it.1).collect::<String>();
-        let whole = format!("{word};levels={}", Level::format_all(&self.levels));
-        if whole.len() > WORD_MAX || self.levels == Self::from(self.rules).levels { word } else { whole }
+        let word = table::rules_text(&self.rules) + &flags.iter().filter(|(is_set, _)| *is_set).map(|(_, suffix)| *suffix).collect::<String>();
+        let with_levels = format!("{word};levels={}", Level::format_all(&self.levels));
+        if with_levels.len() > WORD_MAX || self.levels == Self::from(self.rules).levels { word } else { with_levels }
     }
 
-    /// Reads the word; what is not understood is as by default.
+    /// Decodes the output of [`Self::to_link_word`]. Unrecognised parts leave the defaults unchanged.
     pub fn from_link_word(word: &str) -> Self {
-        let usual = Self::from(table::rules_of(word));
+        let defaults = Self::from(table::rules_of(word));
         let has = |flag| word.split(';').any(|part| part == flag);
         let levels = word.split(';').find_map(|part| Level::parse_all(part.strip_prefix("levels=")?));
         Self {
             next_burst: has("burst"),
             preempted_to_back: has("back"),
-            levels: levels.unwrap_or(usual.levels),
-            ..usual
+            levels: levels.unwrap_or(defaults.levels),
+            ..defaults
         }
     }
 
-    /// Takes over what a queue policy says of itself.
+    /// Copies the parameters of the queue policy `queue` into the settings.
     pub(super) fn adopt_policy(&mut self, queue: &QueuePolicy) {
         let values = queue.values();
         match queue.key() {
@@ -131,7 +131,7 @@ impl Settings {
     fn feedback_params(&self) -> Vec<(&'static str, Value)> {
         let quantum = |level: &Level| if let Level::Quantum(quantum) = level { *quantum } else { Duration::SECOND };
         let numbers =
-            |kind| Value::Integers((1..).zip(&self.levels).filter(|it| *it.1 == kind).map(|it| it.0).collect());
+            |kind| Value::Integers((1..).zip(&self.levels).filter(|(_, level)| **level == kind).map(|(number, _)| number).collect());
         vec![
             ("num_queues", Value::Integer(self.levels.len() as i64)),
             ("quantum", Value::Durations(self.levels.iter().map(quantum).collect())),
@@ -143,7 +143,7 @@ impl Settings {
 }
 
 impl Method {
-    /// All of them. The order is part of what a seed of homework gives.
+    /// All methods. The order must not change, because the homework generated from a seed depends on it.
     pub const ALL: [Self; 9] = [
         Self::Of(Discipline::Fcfs),
         Self::Of(Discipline::Sjf),
@@ -156,7 +156,7 @@ impl Method {
         Self::Feedback,
     ];
 
-    /// Its key, for links, flags and tests.
+    /// Returns the method's identifier in links, command-line flags and tests.
     pub fn key(self) -> &'static str {
         match self {
             Self::Of(discipline) => discipline.key(),
@@ -165,13 +165,13 @@ impl Method {
         }
     }
 
-    /// The method with this [`Self::key`], or with the name in a scenario that it abbreviates.
-    pub fn of_key(key: &str) -> Option<Self> {
+    /// Returns the method whose [`Self::key`] is `key`, or abbreviates the scenario policy name `key`.
+    /*>>from_key*/ pub fn of_key(key: &str) -> Option<Self> {
         let key = Queue::ABBREVIATIONS.iter().find(|(_, name)| *name == key).map_or(key, |(short, _)| short);
         Self::ALL.into_iter().find(|method| method.key() == key)
     }
 
-    /// Its name on paper.
+    /// Returns the method's full name for printed sheets.
     pub fn name(self, lang: Lang) -> &'static str {
         match self {
             Self::Of(Discipline::Fcfs) => lang.pick("First come, first served (FCFS)", "先来先服务（FCFS）"),
@@ -190,7 +190,7 @@ impl Method {
         }
     }
 
-    /// The discipline that needs the same columns and preempts alike.
+    /// Returns the closest discipline: one that needs the same columns and preempts similarly.
     pub fn discipline(self) -> Discipline {
         match self {
             Self::Of(discipline) => discipline,
@@ -199,12 +199,12 @@ impl Method {
         }
     }
 
-    /// True when a job with a smaller key takes the processor at once.
+    /// Returns whether a job with a smaller sort key immediately preempts the running job.
     pub(crate) fn preempts(self) -> bool {
         matches!(self, Self::Feedback | Self::Of(Discipline::Srtf | Discipline::PreemptivePriority | Discipline::Edf))
     }
 
-    /// True when it compares priorities.
+    /// Returns whether the method compares priorities.
     pub fn has_priorities(self) -> bool {
         matches!(self.discipline(), Discipline::Priority | Discipline::PreemptivePriority)
     }

@@ -1,4 +1,4 @@
-//! Practice: a table for each seed, whose Gantt chart a student fills in slot by slot, and what holds at a slot that is wrong.
+//! Practice mode: generates a job table from a seed, checks the Gantt chart that a student fills in slot by slot, and shows the queue at a wrong slot.
 
 use super::table::Row;
 use super::{Discipline, JobSet, Method, Solution};
@@ -10,12 +10,12 @@ use switchyard_policies::queue::level_of;
 use switchyard_session::session::Session;
 use switchyard_trace::trace::{Candidate, EventKind};
 
-/// The jobs of a table.
+/// The number of jobs in a practice table.
 pub const JOB_COUNT: usize = 4;
-/// The most slots that are filled in by hand.
+/// The maximum number of slots that a student fills in.
 const SLOTS_MAX: u64 = 80;
 
-/// The table of a seed, with the columns that a method reads. Priorities differ, and the processor has work from the start until the last job arrives.
+/// Generates the table for `seed`, with the columns that `method` needs. Priorities are distinct, and the processor has work from the start until the last job arrives.
 pub fn table(seed: u32, has_io: bool, method: Method) -> Vec<Row> {
     let mut rng = Rng::stream(seed.into(), "practice");
     let mut priorities = (1..=JOB_COUNT).collect::<Vec<_>>();
@@ -47,15 +47,15 @@ pub fn table(seed: u32, has_io: bool, method: Method) -> Vec<Row> {
 /// A Gantt chart in slots of equal length, up to the end of its last bar.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Slots {
-    /// The length of each: 1, or what divides all bars.
+    /// The length of each slot: 1 time unit, or a fraction of it that divides all bars.
     pub length: Duration,
-    /// The job that runs in each.
+    /// The index of the job that runs in each slot, if any.
     pub jobs: Vec<Option<usize>>,
 }
 
 impl Slots {
-    /// `None` when they are too many.
-    pub fn of(solution: &Solution) -> Option<Self> {
+    /// Divides the Gantt chart of `solution` into slots. Returns `None` if that needs too many or too short slots.
+    /*>>from_solution*/ pub fn of(solution: &Solution) -> Option<Self> {
         let bars = &solution.schedule.bars;
         let divides = |length: &u64| bars.iter().all(|bar| [bar.start, bar.end].iter().all(|at| at.0 % length == 0));
         let length = [1, 2, 4, 5].map(|parts| SECOND / parts).into_iter().find(divides)?;
@@ -64,34 +64,34 @@ impl Slots {
         Some(Self { length: Duration(length), jobs: (0..count).map(job).collect() })
     }
 
-    /// When a slot begins.
+    /// Returns the start time of `slot`.
     pub fn start(&self, slot: usize) -> Time {
         Time(slot as u64 * self.length.0)
     }
 
-    /// The first slot that is filled in, and wrongly.
+    /// Returns the first slot that `answer` fills in incorrectly. Unanswered slots are `None` and are skipped.
     pub fn first_wrong(&self, answer: &[Option<Option<usize>>]) -> Option<usize> {
-        self.jobs.iter().zip(answer).position(|(right, given)| given.is_some_and(|given| given != *right))
+        self.jobs.iter().zip(answer).position(|(correct, answered)| answered.is_some_and(|answered| answered != *correct))
     }
 }
 
-/// A job, and the number by which its method compares it; `None` where only the order of the queue counts.
+/// A job's index and the value by which the method compares it, or `None` if only the queue order matters.
 pub type RankedJob = (usize, Option<f64>);
 
-/// The processor and the ready queue once everything of a moment has happened.
+/// The state of the processor and the ready queue after all events at one time.
 #[derive(Clone, Debug, PartialEq)]
 pub struct QueueSnapshot {
     /// The job that runs, or that the processor switches to.
     pub running: Option<RankedJob>,
-    /// The next first.
+    /// The ready jobs, starting with the next to run.
     pub ready: Vec<RankedJob>,
     /// The jobs that do I/O or wait for a device.
     pub in_io: Vec<usize>,
 }
 
 impl QueueSnapshot {
-    /// `None` when the jobs cannot run.
-    pub fn of(set: &JobSet, method: Method, at: Time) -> Option<Self> {
+    /// Simulates `set` up to the time `at`. Returns `None` if the jobs cannot run.
+    /*>>new*/ pub fn of(set: &JobSet, method: Method, at: Time) -> Option<Self> {
         let mut session = Session::from_config(set.config(method)).ok()?;
         session.seek(at);
         let view = session.view();
@@ -106,7 +106,7 @@ impl QueueSnapshot {
         if !matches!(method, Method::Of(Discipline::Fcfs | Discipline::RoundRobin)) {
             ready.order_by_key(|entry| *entry);
         }
-        // Without preemption a job's number counts only at the moment when it is chosen.
+        // Without preemption, the running job's value matters only at the time when it is chosen.
         let running = worker.running.first().map(|task| {
             if method.preempts() { ranked(task.id, key(task.id)) } else { ranked(task.id, chosen_key(&session, at)) }
         });
@@ -118,14 +118,14 @@ impl QueueSnapshot {
     }
 }
 
-/// The key of the job that has started at this very moment.
+/// Returns the sort key of the job that started exactly at the time `at`.
 fn chosen_key(session: &Session, at: Time) -> Option<i64> {
     let trace = session.trace();
     let started = trace.iter().rfind(|event| event.at == at && matches!(event.kind, EventKind::TaskStarted { .. }))?;
     Candidate::chosen_score(trace.candidates(started.seq))
 }
 
-/// A discipline's key as the table's number.
+/// Converts a queue's internal sort key to the value shown to the student.
 fn value(set: &JobSet, method: Method, job: usize, key: i64) -> Option<f64> {
     match method {
         Method::Of(Discipline::Fcfs | Discipline::RoundRobin) => None,

@@ -1,4 +1,4 @@
-//! Jobs with their I/O bursts and settings: their scenario, and the schedule that the world makes of it.
+//! Jobs with I/O bursts and settings: their conversion to a scenario, and their simulated schedule.
 
 use super::{Bar, Job, LOWEST_PRIORITY, Method, STEPS_MAX, Schedule, Settings, Times};
 use switchyard_base::clock::{Duration, Time};
@@ -9,31 +9,31 @@ use switchyard_scenario::{
 use switchyard_session::session::Session;
 use switchyard_world::view::TaskPhase;
 
-/// The class of the tasks that jobs become, and what tells such a scenario from others.
+/// The task class of the jobs, which also distinguishes their scenario from others.
 const CLASS: &str = "jobs";
 
-/// What a question of an exam gives.
+/// The input of a scheduling exercise: jobs, I/O bursts and settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct JobSet {
     /// The jobs, in the order of the table.
     pub jobs: Vec<Job>,
-    /// The I/O bursts of each; the list may end before the jobs do.
+    /// The I/O bursts of each job. The list may be shorter than `jobs`.
     pub io: Vec<Vec<IoBurst>>,
-    /// What else is settled.
+    /// The scheduling parameters and conventions.
     pub settings: Settings,
 }
 
-/// Its answer under one method.
+/// The solution of a [`JobSet`] under one method.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Solution {
-    /// What ran when.
+    /// The Gantt chart and each job's results.
     pub schedule: Schedule,
-    /// When each job did I/O, or waited for its device.
+    /// The intervals in which jobs did I/O or waited for a device.
     pub io: Vec<Bar>,
 }
 
 impl Solution {
-    /// The first moment from `from` on at which a job is ready. A gap in the chart is idle until then, and a context switch after.
+    /// Returns the first time at or after `from` when a job is ready. A gap in the chart is idle time until then, and a context switch afterwards.
     pub fn idle_until(&self, jobs: &[Job], from: Time) -> Time {
         let ready_at = |(index, (job, times)): (usize, (&Job, &Times))| {
             let at = from.max(job.arrival);
@@ -45,23 +45,23 @@ impl Solution {
 }
 
 impl JobSet {
-    /// The I/O bursts of a job.
+    /// Returns the I/O bursts of the job with the index `job`.
     pub fn io_of(&self, job: usize) -> &[IoBurst] {
         self.io.get(job).map_or(&[], Vec::as_slice)
     }
 
-    /// True when any job does I/O.
+    /// Returns whether any job does I/O.
     pub fn has_io(&self) -> bool {
         self.io.iter().any(|bursts| !bursts.is_empty())
     }
 
-    /// The run of these jobs.
+    /// Returns the configuration that simulates these jobs under `method`.
     pub fn config(&self, method: Method) -> RunConfig {
         let task = |job: &Job| TaskSpec {
             name: Some(job.name.clone()),
             arrival: job.arrival,
             work: job.burst,
-            // Negated here and not by the policy's `larger_first`, as released links have it.
+            // Negate the priority here instead of using the policy's `larger_first`, to match links from earlier releases.
             priority: Some(job.priority.map_or(LOWEST_PRIORITY, |priority| self.signed_priority(priority))),
             deadline: job.deadline.map(|deadline| deadline.since(job.arrival)),
             ..TaskSpec::default()
@@ -84,8 +84,8 @@ impl JobSet {
         if self.settings.rules.larger_first { priority.saturating_neg() } else { priority }
     }
 
-    /// The jobs and the method that became this run, when any did. What the run does not tell is taken from `settings`.
-    pub fn of(config: &RunConfig, mut settings: Settings) -> Option<(Self, Method)> {
+    /// Recovers the jobs and the method from which `config` was built, if any. Settings that `config` does not record come from `settings`.
+    /*>>from_config*/ pub fn of(config: &RunConfig, mut settings: Settings) -> Option<(Self, Method)> {
         let ([source], queue) = (&config.scenario.workload[..], &config.scenario.policies.queue) else { return None };
         settings.adopt_policy(queue);
         settings.context_switch = config.additions.context_switch;
@@ -93,23 +93,23 @@ impl JobSet {
         let io = (0..source.tasks.len()).map(|task| config.additions.io_bursts(0, task).to_vec()).collect();
         let mut set = Self { jobs: Vec::new(), io, settings };
         let priority =
-            |task: &TaskSpec| task.priority.filter(|it| *it != LOWEST_PRIORITY).map(|it| set.signed_priority(it));
+            |task: &TaskSpec| task.priority.filter(|priority| *priority != LOWEST_PRIORITY).map(|priority| set.signed_priority(priority));
         set.jobs = source.tasks.iter().map(|task| Job { priority: priority(task), ..Job::of(task) }).collect();
-        // Whatever else a scenario says would be lost.
+        // Require an exact round trip, or the scenario's other settings would be lost.
         (set.config(method) == *config).then_some((set, method))
     }
 
-    /// The indices of the jobs by the ids of their tasks: the world numbers those in the order in which they arrive.
+    /// Returns the job index for each task ID. The simulator numbers tasks in arrival order.
     pub(super) fn by_task(&self) -> Vec<usize> {
         let mut order: Vec<usize> = (0..self.jobs.len()).collect();
         order.order_by_key(|job| self.jobs[*job].arrival);
         order
     }
 
-    /// Runs the jobs to the end; `None` when that takes more than [`STEPS_MAX`] steps, as with a tiny quantum.
+    /// Runs the jobs to completion. Returns `None` if that takes more than [`STEPS_MAX`] steps, as with a tiny quantum.
     ///
     /// # Errors
-    /// What of a job a scenario does not take, by its path.
+    /// Returns an error if a job is invalid in a scenario, with the path of the invalid value.
     pub fn solve(&self, method: Method) -> Result<Option<Solution>, Problem> {
         let mut session = Session::from_config(self.config(method))?;
         if !session.advance(Time::NEVER, STEPS_MAX) {
@@ -133,7 +133,7 @@ impl JobSet {
             let start = runs.clone().next().map_or(job.arrival, |bar| bar.start);
             let end = runs.chain(ios.clone()).map(|bar| bar.end).max().unwrap_or(job.arrival);
             let turnaround = end.since(job.arrival);
-            let in_io: Duration = ios.map(|it| it.end.since(it.start)).sum();
+            let in_io: Duration = ios.map(|bar| bar.end.since(bar.start)).sum();
             let waiting = turnaround.saturating_sub(job.burst + in_io);
             Times { end, waiting, turnaround, response: start.since(job.arrival) }
         });

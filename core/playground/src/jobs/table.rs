@@ -1,7 +1,6 @@
-//! The table of jobs as text: what is typed or pasted, cell by cell, and the plan that it makes.
+//! Converts between jobs and the text cells of the table that a user types or pastes.
 //!
-//! Text that makes no sense yet stays where it was typed, with the reason beside it; rows without a burst wait until they
-//! have one.
+//! Invalid text stays in its cell and is reported with a reason. Rows without a burst are skipped until they have one.
 
 mod paste;
 
@@ -16,26 +15,26 @@ pub use paste::{PastedTable, TimeUnit};
 /// A column of the table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Column {
-    /// What the job is called.
+    /// The job's name.
     Name,
-    /// When it arrives.
+    /// The arrival time.
     Arrival,
-    /// How long it runs.
+    /// The CPU time that the job needs.
     Burst,
-    /// Which goes first.
+    /// The job's priority.
     Priority,
-    /// When it has to be done.
+    /// The absolute deadline.
     Deadline,
 }
 
-/// What is wrong with a cell.
+/// The reason why a cell is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
-    /// It is no number, or too large a one.
+    /// The cell is not a number, or the number is too large.
     NoNumber,
-    /// A job runs for longer than nothing.
+    /// The burst is not greater than 0.
     NoBurst,
-    /// A priority is a whole number.
+    /// The priority is not an integer.
     NotWhole,
     /// The deadline is not after the arrival.
     TooEarly,
@@ -45,42 +44,42 @@ pub enum Fault {
 pub type Row = [String; 5];
 
 impl Column {
-    /// All, from left to right.
+    /// All columns, from left to right.
     pub const ALL: [Self; 5] = [Self::Name, Self::Arrival, Self::Burst, Self::Priority, Self::Deadline];
 
-    /// Its place in a row.
-    pub fn place(self) -> usize {
+    /// Returns the column's index in a [`Row`].
+    /*>>index*/ pub fn place(self) -> usize {
         self as usize
     }
 }
 
-/// What a table says.
+/// The result of parsing a job table.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reading {
-    /// The jobs that can run, each with the place of its row.
+    /// The jobs that can run, each with its row index.
     pub jobs: Vec<(usize, Job)>,
-    /// What is wrong, each with its cell.
+    /// The invalid cells, each as its row index, column and reason.
     pub faults: Vec<(usize, Column, Fault)>,
 }
 
-/// Reads a table; rows without any text say nothing.
+/// Parses a job table. Empty rows are ignored.
 pub fn read(rows: &[Row]) -> Reading {
     read_rows(rows, |_| None).0
 }
 
-/// The same where a burst may be a list such as `3 (2) 2`, with the I/O bursts of each job that can run.
+/// Parses a job table in which a burst may be a list such as `3 (2) 2`. Also returns the I/O bursts of each job that can run.
 #[doc(hidden)]
 pub fn read_with_io(rows: &[Row]) -> (Reading, Vec<Vec<IoBurst>>) {
     read_rows(rows, |text| parse_burst_list(text, |time| micros(time).map(Duration)).filter(|_| !text.is_empty()))
 }
 
-fn read_rows(rows: &[Row], listed: fn(&str) -> Option<Bursts>) -> (Reading, Vec<Vec<IoBurst>>) {
+fn read_rows(rows: &[Row], parse_bursts: fn(&str) -> Option<Bursts>) -> (Reading, Vec<Vec<IoBurst>>) {
     let mut jobs = Vec::new();
     let mut faults = Vec::new();
     let mut io = Vec::new();
-    for (place, row) in rows.iter().enumerate() {
+    for (index, row) in rows.iter().enumerate() {
         let text = |column: Column| row[column.place()].trim();
-        let mut fault = |column, fault| faults.push((place, column, fault));
+        let mut fault = |column, fault| faults.push((index, column, fault));
         let mut time = |column| match micros(text(column)) {
             Some(micros) => Some(micros),
             None if text(column).is_empty() => None,
@@ -90,7 +89,7 @@ fn read_rows(rows: &[Row], listed: fn(&str) -> Option<Bursts>) -> (Reading, Vec<
             }
         };
         let arrival = time(Column::Arrival);
-        let bursts = listed(text(Column::Burst));
+        let bursts = parse_bursts(text(Column::Burst));
         let burst = bursts.as_ref().map_or_else(|| time(Column::Burst), |bursts| Some(bursts.work.0));
         let deadline = time(Column::Deadline);
         let arrival = Time(arrival.unwrap_or(0));
@@ -110,22 +109,22 @@ fn read_rows(rows: &[Row], listed: fn(&str) -> Option<Bursts>) -> (Reading, Vec<
         }
         let Some(burst) = burst.filter(|burst| *burst > 0) else { continue };
         let name = match text(Column::Name) {
-            "" => format!("P{}", place + 1),
+            "" => format!("P{}", index + 1),
             name => name.chars().take(NAME_MAX).collect(),
         };
         let deadline = deadline.filter(|deadline| *deadline > arrival);
-        jobs.push((place, Job { name, arrival, burst: Duration(burst), priority, deadline }));
+        jobs.push((index, Job { name, arrival, burst: Duration(burst), priority, deadline }));
         io.push(bursts.unwrap_or_default().io);
     }
     (Reading { jobs, faults }, io)
 }
 
-/// The rows of a plan.
+/// Formats the jobs of `plan` as table rows.
 pub fn rows(plan: &Plan) -> Vec<Row> {
     rows_of(&plan.job_set())
 }
 
-/// The same with I/O bursts.
+/// Formats the jobs of `set` as table rows, including their I/O bursts.
 #[doc(hidden)]
 pub fn rows_of(set: &JobSet) -> Vec<Row> {
     set.jobs.iter().enumerate().map(|(index, job)| row(job, set.io_of(index))).collect()
@@ -139,58 +138,56 @@ fn row(job: &Job, io: &[IoBurst]) -> Row {
     [job.name.clone(), number(job.arrival.0), bursts, priority, deadline]
 }
 
-/// A time as the table spells it: without a unit, without needless digits.
+/// Formats a time for the table, without a unit or trailing zeros.
 pub fn number(micros: u64) -> String {
-    let whole = micros / 1_000_000;
-    let rest = micros % 1_000_000;
-    match rest {
-        0 => whole.to_string(),
-        _ => format!("{whole}.{rest:06}").trim_end_matches('0').to_owned(),
+    let integer_part = micros / 1_000_000;
+    let fraction = micros % 1_000_000;
+    match fraction {
+        0 => integer_part.to_string(),
+        _ => format!("{integer_part}.{fraction:06}").trim_end_matches('0').to_owned(),
     }
 }
 
-/// A time that was typed: digits, with a point or a comma before the decimals.
+/// Parses a typed time, with a decimal point or comma, into microseconds.
 pub fn micros(text: &str) -> Option<u64> {
-    /// The largest number of a table: a run of so many seconds takes no longer than one of ten.
+    /// The largest number allowed in a table. Simulating this many seconds takes no longer than simulating ten.
     const NUMBER_MAX: f64 = 1e9;
     let text = text.trim().replace(',', ".");
-    let plain = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
-    let value: f64 = text.parse().ok().filter(|_| plain)?;
+    let is_decimal = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
+    let value: f64 = text.parse().ok().filter(|_| is_decimal)?;
     (value <= NUMBER_MAX).then_some((value * 1e6 + 0.5) as u64)
 }
 
-/// A priority: a whole number, as spreadsheets write them, too.
+/// Parses an integer priority, which spreadsheets may write as `2.0`.
 fn parse_priority(text: &str) -> Option<i32> {
     let text = text.replace(',', ".");
     let digits = text
         .split_once('.')
-        .map_or(text.as_str(), |(whole, rest)| if rest.bytes().all(|byte| byte == b'0') { whole } else { "" });
+        .map_or(text.as_str(), |(integer_part, fraction)| if fraction.bytes().all(|byte| byte == b'0') { integer_part } else { "" });
     digits.trim().parse().ok().filter(|number: &i32| number.abs() < super::LOWEST_PRIORITY)
 }
 
-/// The rows of a text that was pasted: from a spreadsheet, a table of a page, an exercise's text.
+/// Splits text pasted from a spreadsheet, a web page or an exercise into rows.
 ///
-/// A table whose header names its columns is read as files of tables are ([`switchyard_import::table`]). Without one, lines are
-/// rows, and so are `P1 0 8, P2 1 4` and `P1 0 8; P2 1 4` in a single line; the columns have the order of the table, and
-/// jobs that are only numbers have no names.
+/// A table with a header is read like an imported file ([`switchyard_import::table`]). Otherwise each line is a row, and a single line such as `P1 0 8, P2 1 4` or `P1 0 8; P2 1 4` is split into rows. The cells are then in the order of [`Column::ALL`], and rows of only one or two numbers have no names.
 pub fn pasted(text: &str) -> Vec<Row> {
     PastedTable::read(text, TimeUnit::Seconds).rows
 }
 
-/// Rules as a link's view carries them, in words of a few characters: `3;after;larger`.
+/// Encodes `rules` compactly for a share link, such as `3;after;larger`.
 pub fn rules_text(rules: &Rules) -> String {
     let after = if rules.arrival_first { "" } else { ";after" };
     let larger = if rules.larger_first { ";larger" } else { "" };
     format!("{}{after}{larger}", number(rules.quantum.0))
 }
 
-/// Reads them back; what is not understood is as by default.
+/// Decodes the output of [`rules_text`]. Unrecognised parts leave the defaults unchanged.
 pub fn rules_of(text: &str) -> Rules {
-    let words: Vec<_> = text.split(';').collect();
-    let quantum = words.first().and_then(|word| micros(word)).filter(|quantum| *quantum > 0);
+    let parts: Vec<_> = text.split(';').collect();
+    let quantum = parts.first().and_then(|word| micros(word)).filter(|quantum| *quantum > 0);
     Rules {
         quantum: quantum.map_or(Rules::default().quantum, Duration),
-        arrival_first: !words.contains(&"after"),
-        larger_first: words.contains(&"larger"),
+        arrival_first: !parts.contains(&"after"),
+        larger_first: parts.contains(&"larger"),
     }
 }

@@ -1,4 +1,4 @@
-//! The class table: names and codes as they are pasted, their verdicts, and the CSV.
+//! Grading a class: pasted names and completion codes, their verdicts, and the CSV output.
 
 use switchyard_playground::class::{Class, CodeVerdict};
 use switchyard_playground::markup::Lang;
@@ -8,10 +8,10 @@ use switchyard_session::exercise::{Assignment, puzzle};
 const LOG: &str = "SY1.log.dI16pi3JIQoAIAwF0Lv8vCKCwauIYYhgMmxr4t11sPh47YANFUlBGMK6PnbGpYjiIVONxaL6A7WnBnk";
 const ELECTION: &str = "SY1.election.THGV5nXJKxIAEBRA0b3crPgkWzGCIAgISObt3VjAi2dOupRNxC4Mu_U6z-dwiFHK6xWQ_AC8ehjH";
 
-/// The class of a text in which `@L` and `@E` stand for codes, and `@1` and `@2` for the halves of the first.
-fn class(text: &str, own: &[Assignment]) -> Class {
+/// Grades `text` after replacing `@L` with `LOG`, `@E` with `ELECTION`, and `@1` and `@2` with the two parts of `LOG`.
+fn class(text: &str, custom: &[Assignment]) -> Class {
     let text = text.replace("@L", LOG).replace("@E", ELECTION).replace("@1", &LOG[..60]).replace("@2", &LOG[60..]);
-    Class::new(&text, own, Lang::En).unwrap()
+    Class::new(&text, custom, Lang::En).unwrap()
 }
 
 #[test]
@@ -50,7 +50,7 @@ fn names_and_codes_are_found_as_they_are_pasted() {
 }
 
 #[test]
-fn in_each_export_a_student_is_one_row_with_id_and_mail_apart() {
+fn each_export_format_gives_one_row_per_student_with_id_and_email() {
     for (head, row, expected) in [
         (
             "Last name,First name,ID number,Email address,State,Started on,Grade/10.00,Question 1,Response 1",
@@ -76,13 +76,13 @@ fn in_each_export_a_student_is_one_row_with_id_and_mail_apart() {
     ] {
         let attempts = [("1", ""), ("2", "@L"), ("1", "@L"), ("3", ""), ("1", "@E")].into_iter().zip(1..);
         let rows = attempts
-            .map(|((who, code), time)| row.replace('#', who).replace('%', &time.to_string()).replace('$', code));
+            .map(|((student, code), time)| row.replace('#', student).replace('%', &time.to_string()).replace('$', code));
         let class = class(&format!("{head}\n{}", rows.collect::<Vec<_>>().join("\n")), &[]);
-        let found = class.entries().iter().map(|it| format!("{},{},{} {}", it.name, it.id, it.mail, it.exercise));
-        let due = [("2", "log"), ("1", "log"), ("3", ""), ("1", "election")];
+        let found = class.entries().iter().map(|entry| format!("{},{},{} {}", entry.name, entry.id, entry.mail, entry.exercise));
+        let expected_entries = [("2", "log"), ("1", "log"), ("3", ""), ("1", "election")];
         assert_eq!(
             found.collect::<Vec<_>>(),
-            due.map(|(who, key)| format!("{} {key}", expected.replace('#', who))),
+            expected_entries.map(|(student, key)| format!("{} {key}", expected.replace('#', student))),
             "{head}"
         );
         assert_eq!(class.gradebook().lines().count(), 4, "{head}");
@@ -90,7 +90,7 @@ fn in_each_export_a_student_is_one_row_with_id_and_mail_apart() {
 }
 
 #[test]
-fn namesakes_are_two_students_and_what_was_not_read_is_no_0() {
+fn namesakes_stay_separate_and_unread_submissions_have_no_score() {
     let class = class("Name,ID,Code,Not read\nA,1,@L,\nA,2,,\nB,3,@1,\nC,4,,a PDF", &[]);
     assert_eq!(class.gradebook(), "Student,log,Solved,ID\nA,1,1,1\nA,0,0,2\nB,,,3\nC,,,4\n");
     assert!(class.summary().ends_with(" Not read: 2."));
@@ -99,9 +99,9 @@ fn namesakes_are_two_students_and_what_was_not_read_is_no_0() {
 #[test]
 fn a_code_with_the_id_of_a_classmate_does_not_count() {
     let inputs = from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 16s, resume: server}]").unwrap();
-    let [own, typo] =
+    let [valid, typo] =
         ["007", "70"].map(|id| Assignment::builtin("queues").unwrap().for_student(id).code(&inputs).unwrap());
-    let class = class(&format!("ID,Code\n8,{own}\n7,{own}\n9,{typo}"), &[]);
+    let class = class(&format!("ID,Code\n8,{valid}\n7,{valid}\n9,{typo}"), &[]);
     let found: Vec<_> = class.entries().iter().map(|entry| (entry.verdict, &*entry.given_to)).collect();
     assert_eq!(found, [(CodeVerdict::OtherStudent, "007"), (CodeVerdict::Solved, "007"), (CodeVerdict::Solved, "70")]);
 }
@@ -122,17 +122,17 @@ fn identical_codes_are_grouped_and_no_cell_is_a_formula() {
 }
 
 #[test]
-fn a_teachers_own_exercise_counts_once_it_is_given() {
+fn a_custom_exercise_counts_once_it_is_supplied() {
     let file = "title: Mine\ntask: Fill the queue.\nscenario: single-queue\nset: [until=60s, 'expect={}']\n\
                 may: [pause]\ninputs_max: 1\nreach: [{when: queue of server >= 10, say: Full}]";
-    let own = [Assignment::parse(file).unwrap()];
-    let code = own[0].code(&from_text::<Vec<Step>>("[{at: 1s, pause: server}]").unwrap()).unwrap();
-    let verdict = |own: &[Assignment]| {
-        let entry = class(&format!("A {code}"), own).entries()[0].clone();
+    let custom = [Assignment::parse(file).unwrap()];
+    let code = custom[0].code(&from_text::<Vec<Step>>("[{at: 1s, pause: server}]").unwrap()).unwrap();
+    let verdict = |custom: &[Assignment]| {
+        let entry = class(&format!("A {code}"), custom).entries()[0].clone();
         (entry.verdict, entry.title)
     };
     assert_eq!(verdict(&[]), (CodeVerdict::UnknownExercise, String::new()));
-    assert_eq!(verdict(&own), (CodeVerdict::Solved, "Mine".to_owned()));
+    assert_eq!(verdict(&custom), (CodeVerdict::Solved, "Mine".to_owned()));
 }
 
 #[test]
@@ -160,7 +160,7 @@ fn code_for(id: &str) -> String {
 }
 
 #[test]
-fn an_id_that_identifies_nobody_merges_nobody() {
+fn rounded_and_placeholder_ids_do_not_merge_students() {
     let rounded =
         ["2.02701E+11", "2,02701E+11", "2E+11", "202701000000", "202701123456789000"].map(|id| (id, "rounded"));
     let placeholders = ["n/a", "None", "#N/A", "?", "0", "无"].map(|id| (id, "placeholders"));

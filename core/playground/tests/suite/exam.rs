@@ -1,4 +1,4 @@
-//! Questions of textbooks and exams with their published answers, through typed jobs, homework and practice.
+//! Checks job tables, homework and practice mode against published answers. "408" is China's graduate entrance exam in computer science, and OSTEP is the textbook "Operating Systems: Three Easy Pieces".
 
 use switchyard_base::clock::{Duration, SECOND, Time};
 use switchyard_playground::homework::{Homework, HomeworkOptions};
@@ -25,7 +25,7 @@ fn schedule(text: &str, settings: &str, method: Method) -> Schedule {
     set.solve(method).unwrap().unwrap().schedule
 }
 
-fn ends(text: &str, settings: &str, method: Method) -> Vec<u64> {
+/*>>completion_times*/ fn ends(text: &str, settings: &str, method: Method) -> Vec<u64> {
     schedule(text, settings, method).times.iter().map(|times| times.end.0 / SECOND).collect()
 }
 
@@ -34,7 +34,7 @@ fn the_feedback_queue_of_the_408_exam() {
     assert_eq!(ends("A 0 8, B 1 4, C 5 1", "1;back", Method::Feedback), [13, 8, 6]);
     assert_eq!(ends("A 0 8, B 1 4, C 5 1", "1", Method::Feedback), [13, 12, 6], "OSTEP's rule");
     // 2019, question 27.
-    assert_eq!(schedule("P1 0 30, P2 0 20", "1;levels=10 sjf", Method::Feedback).mean(|it| it.waiting), 15.0);
+    assert_eq!(schedule("P1 0 30, P2 0 20", "1;levels=10 sjf", Method::Feedback).mean(|times| times.waiting), 15.0);
 }
 
 #[test]
@@ -52,7 +52,7 @@ fn jobs_queue_for_devices_and_may_begin_and_end_with_io() {
     assert_eq!(ends(table, "1", FCFS), [9, 13, 17]);
     let overlapping = "Process,Arrival,CPU 1,I/O 1,CPU 2\nP1,0,3,2,2\nP2,1,2,4,1\n";
     assert_eq!(ends(overlapping, "1", FCFS), [7, 10]);
-    assert_eq!(schedule(overlapping, "1", FCFS).mean(|it| it.waiting), 1.0, "I/O is no wait");
+    assert_eq!(schedule(overlapping, "1", FCFS).mean(|times| times.waiting), 1.0, "I/O is no wait");
 }
 
 #[test]
@@ -71,7 +71,7 @@ fn homework_varies_jobs_with_io_and_states_its_rules() {
         assert!(!rows[0][2].ends_with(')'), "{rows:?}");
         let mut set = job_set(&rows, "1;back");
         set.settings.context_switch = Duration::SECOND;
-        let wait = set.solve(Method::Feedback).unwrap().unwrap().schedule.mean(|it| it.waiting);
+        let wait = set.solve(Method::Feedback).unwrap().unwrap().schedule.mean(|times| times.waiting);
         assert_eq!(sheet["answers"][1]["mean"]["wait"], wait);
     }
     let page = homework.html(&homework.sheets());
@@ -86,10 +86,10 @@ fn practice_finds_any_wrong_slot_and_knows_who_runs_there() {
         let mut set = job_set(&practice::table(seed, seed % 2 == 0, method), "2");
         set.settings.context_switch = Duration::from_secs((seed > 18).into());
         let slots = Slots::of(&set.solve(method).unwrap().unwrap()).unwrap();
-        let right: Vec<_> = slots.jobs.iter().copied().map(Some).collect();
-        assert_eq!(slots.first_wrong(&right), None);
+        let correct: Vec<_> = slots.jobs.iter().copied().map(Some).collect();
+        assert_eq!(slots.first_wrong(&correct), None);
         for (slot, job) in slots.jobs.iter().enumerate() {
-            let mut answer = right.clone();
+            let mut answer = correct.clone();
             answer[slot] = Some(Some(job.map_or(0, |job| (job + 1) % practice::JOB_COUNT)));
             assert_eq!(slots.first_wrong(&answer), Some(slot));
             let running = QueueSnapshot::of(&set, method, slots.start(slot)).unwrap().running.map(|(job, _)| job);
@@ -100,13 +100,13 @@ fn practice_finds_any_wrong_slot_and_knows_who_runs_there() {
 }
 
 #[test]
-fn a_moment_has_the_ready_queue_in_its_order_with_what_is_compared() {
+fn queue_snapshot_lists_ready_jobs_in_order_with_their_values() {
     let set = job_set(&table::pasted("P1 0 8, P2 1 4, P3 2 9, P4 3 5"), "2");
-    let moment =
-        |method, at: u64| QueueSnapshot::of(&set, method, Time(at * SECOND)).map(|it| (it.running.unwrap(), it.ready));
-    assert_eq!(moment(SRTF, 5), Some(((3, Some(5.0)), vec![(0, Some(7.0)), (2, Some(9.0))])));
-    assert_eq!(moment(Method::Hrrn, 8), Some(((1, Some(2.75)), vec![(3, Some(2.0)), (2, Some(1.666))])));
-    assert_eq!(moment(Method::Of(Discipline::RoundRobin), 4), Some(((2, None), vec![(0, None), (3, None), (1, None)])));
+    let snapshot =
+        |method, at: u64| QueueSnapshot::of(&set, method, Time(at * SECOND)).map(|state| (state.running.unwrap(), state.ready));
+    assert_eq!(snapshot(SRTF, 5), Some(((3, Some(5.0)), vec![(0, Some(7.0)), (2, Some(9.0))])));
+    assert_eq!(snapshot(Method::Hrrn, 8), Some(((1, Some(2.75)), vec![(3, Some(2.0)), (2, Some(1.666))])));
+    assert_eq!(snapshot(Method::Of(Discipline::RoundRobin), 4), Some(((2, None), vec![(0, None), (3, None), (1, None)])));
 }
 
 #[test]

@@ -23,11 +23,11 @@ fn column(sheet: &Value, name: &str) -> Vec<f64> {
     sheet["jobs"].as_array().unwrap().iter().map(|job| job[name].as_f64().unwrap()).collect()
 }
 
-/// Teachers print the answers of sheets that an earlier version made: never bless a change here.
+/// Teachers print the answers of sheets that an earlier version generated, so never update the expected values.
 #[test]
 fn sheets_never_change() {
-    let all = sheets(&options(TABLE, "fcfs sjf srtf hrrn rr priority priority-preemptive edf", 3));
-    let numbers = ["arrival", "burst", "priority", "deadline"].map(|name| column(&all[2], name));
+    let generated = sheets(&options(TABLE, "fcfs sjf srtf hrrn rr priority priority-preemptive edf", 3));
+    let numbers = ["arrival", "burst", "priority", "deadline"].map(|name| column(&generated[2], name));
     assert_eq!(
         format!("{numbers:?}"),
         "[[0.0, 1.0, 2.0, 4.0, 7.0], [8.0, 10.0, 4.0, 5.0, 3.0], [2.0, 4.0, 1.0, 3.0, 5.0], [25.0, 27.0, 31.0, 16.0, 36.0]]"
@@ -90,7 +90,7 @@ fn answers_show_their_working_and_sheets_do_not() {
 }
 
 #[test]
-fn what_cannot_be_homework_is_refused_with_its_place() {
+fn invalid_options_are_rejected_with_a_specific_error() {
     for (table, policies, sheets, expected) in [
         ("A 0 3\nB x 4", "fcfs", 1, "row 2, Arrival: expected a number such as 3 or 2.5"),
         ("A 0 3\nB 1\nC 2 2", "fcfs", 1, "row 2, Burst: expected a number above 0"),

@@ -1,10 +1,10 @@
-//! Tables of jobs on one processor: what textbooks print, and what a link carries.
+//! Single-processor job tables: textbook results, pasting, and round trips through share links.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_playground::jobs::table::{self, Column, Fault};
 use switchyard_playground::jobs::{Discipline, Job, Plan, Rules};
 
-/// Name, arrival, burst, priority.
+/// Builds jobs from (name, arrival, burst, priority) tuples.
 fn jobs(rows: &[(&str, u64, u64, Option<i32>)]) -> Vec<Job> {
     let job = |&(name, arrival, burst, priority): &(&str, u64, u64, Option<i32>)| Job {
         name: name.to_owned(),
@@ -16,7 +16,7 @@ fn jobs(rows: &[(&str, u64, u64, Option<i32>)]) -> Vec<Job> {
     rows.iter().map(job).collect()
 }
 
-fn five() -> Vec<Job> {
+/*>>five_jobs*/ fn five() -> Vec<Job> {
     jobs(&[
         ("P1", 0, 8, Some(3)),
         ("P2", 1, 4, Some(1)),
@@ -26,24 +26,24 @@ fn five() -> Vec<Job> {
     ])
 }
 
-/// Average waiting, turnaround and response time.
+/// Returns the mean waiting, turnaround and response times.
 fn means(plan: &Plan) -> [f64; 3] {
     let schedule = plan.schedule().ok().flatten().expect("these jobs end soon");
     [schedule.mean(|job| job.waiting), schedule.mean(|job| job.turnaround), schedule.mean(|job| job.response)]
 }
 
 #[test]
-fn five_jobs_wait_as_long_as_by_hand() {
+fn mean_times_match_a_manual_calculation() {
     let rules = Rules { quantum: Duration::from_secs(3), ..Rules::default() };
-    let by = |discipline, rules| means(&Plan { jobs: five(), discipline, rules });
-    assert_eq!(by(Discipline::Fcfs, rules), [11.4, 17.0, 11.4]);
-    assert_eq!(by(Discipline::Sjf, rules), [8.2, 13.8, 8.2]);
-    assert_eq!(by(Discipline::Srtf, rules), [6.6, 12.2, 4.4]);
-    assert_eq!(by(Discipline::RoundRobin, rules), [14.6, 20.2, 4.6]);
-    assert_eq!(by(Discipline::RoundRobin, Rules { arrival_first: false, ..rules })[2], 5.2);
-    assert_eq!(by(Discipline::Priority, rules), [10.6, 16.2, 10.6]);
+    let means_under = |discipline, rules| means(&Plan { jobs: five(), discipline, rules });
+    assert_eq!(means_under(Discipline::Fcfs, rules), [11.4, 17.0, 11.4]);
+    assert_eq!(means_under(Discipline::Sjf, rules), [8.2, 13.8, 8.2]);
+    assert_eq!(means_under(Discipline::Srtf, rules), [6.6, 12.2, 4.4]);
+    assert_eq!(means_under(Discipline::RoundRobin, rules), [14.6, 20.2, 4.6]);
+    assert_eq!(means_under(Discipline::RoundRobin, Rules { arrival_first: false, ..rules })[2], 5.2);
+    assert_eq!(means_under(Discipline::Priority, rules), [10.6, 16.2, 10.6]);
     // The largest number first: after P1 come P5, P3, P4 and P2, which have waited 4, 8, 16 and 23.
-    assert_eq!(by(Discipline::Priority, Rules { larger_first: true, ..rules })[0], 10.2);
+    assert_eq!(means_under(Discipline::Priority, Rules { larger_first: true, ..rules })[0], 10.2);
 }
 
 #[test]
@@ -56,7 +56,7 @@ fn the_bars_are_the_gantt_chart_of_the_book() {
 }
 
 #[test]
-fn rows_keep_their_places_whatever_arrives_first() {
+fn results_are_in_table_order_regardless_of_arrival() {
     let plan =
         Plan { jobs: jobs(&[("late", 5, 1, None), ("early", 0, 3, None), ("twin", 0, 2, None)]), ..Plan::default() };
     let schedule = plan.schedule().unwrap().unwrap();
@@ -82,7 +82,7 @@ fn a_scenario_carries_its_jobs() {
     assert_eq!(Plan::of(&other, Rules::default()), None);
 }
 
-/// The cells of pasted rows, joined.
+/// Returns each pasted row with its cells joined by spaces.
 fn pasted(text: &str) -> Vec<String> {
     table::pasted(text).iter().map(|row| row.join(" ").trim_end().to_owned()).collect()
 }
@@ -108,7 +108,7 @@ fn tables_are_pasted_as_people_have_them() {
 }
 
 #[test]
-fn a_cell_that_makes_no_sense_is_named_and_the_rest_runs() {
+fn invalid_cells_are_reported_and_the_other_jobs_run() {
     let row = |cells: [&str; 5]| cells.map(str::to_owned);
     let rows = [
         row(["", "0", "2,5", "2.0", ""]),
@@ -118,7 +118,7 @@ fn a_cell_that_makes_no_sense_is_named_and_the_rest_runs() {
     ];
     let table::Reading { jobs, faults } = table::read(&rows);
     let names: Vec<_> =
-        jobs.iter().map(|(place, job)| (*place, job.name.as_str(), job.burst.0, job.priority)).collect();
+        jobs.iter().map(|(index, job)| (*index, job.name.as_str(), job.burst.0, job.priority)).collect();
     assert_eq!(names, [(0, "P1", 2_500_000, Some(2)), (1, "b", 1_000_000, None)]);
     let expected = [
         (1, Column::Arrival, Fault::NoNumber),
@@ -130,7 +130,7 @@ fn a_cell_that_makes_no_sense_is_named_and_the_rest_runs() {
 }
 
 #[test]
-fn rules_fit_into_a_links_words() {
+fn rules_round_trip_through_a_short_link_value() {
     for rules in [Rules::default(), Rules { quantum: Duration(2_500_000), arrival_first: false, larger_first: true }] {
         let text = table::rules_text(&rules);
         assert!(text.len() < 64);
@@ -140,7 +140,7 @@ fn rules_fit_into_a_links_words() {
 }
 
 #[test]
-fn a_tiny_quantum_is_given_up() {
+fn a_tiny_quantum_exceeds_the_step_limit() {
     let rules = Rules { quantum: Duration(1), ..Rules::default() };
     assert_eq!(Plan { jobs: five(), discipline: Discipline::RoundRobin, rules }.schedule(), Ok(None));
 }

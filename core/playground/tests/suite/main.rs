@@ -1,4 +1,4 @@
-//! The crate through its public interface, a module for each subject.
+//! Integration tests of the playground crate, with one module per subject.
 
 #![allow(clippy::unwrap_used)]
 

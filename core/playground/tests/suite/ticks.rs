@@ -1,7 +1,6 @@
-//! A naive model of one processor, tick by tick, that shares no code with the world. Random tables must come out the same.
+//! A naive tick-by-tick model of one processor that shares no code with the simulator. Both must give the same schedule for random tables.
 //!
-//! Within a tick: arrivals, then ends of I/O, then the end of a burst or a quantum, then the choice. A quantum ends before
-//! all of these where the expired job queues first.
+//! Each tick handles arrivals, then I/O completions, then the end of a burst or quantum, and then picks a job. If the expired job queues before arrivals, the end of a quantum is handled first.
 
 use switchyard_base::clock::{Duration, SECOND};
 use switchyard_base::rng::Rng;
@@ -11,7 +10,7 @@ use switchyard_playground::jobs::{Discipline, JobSet, Level, Method, Rules, Sett
 #[derive(Clone, Copy, Debug)]
 enum Burst {
     Cpu(u64),
-    /// With its device, 0 for none.
+    /// An I/O burst's length in ticks and its device, where 0 means none.
     Io(u64, usize),
 }
 
@@ -19,11 +18,11 @@ enum Burst {
 struct Job {
     arrival: u64,
     priority: i64,
-    /// What is left of them.
+    /// The remaining bursts.
     bursts: Vec<Burst>,
     work: u64,
     level: usize,
-    /// How much of its quantum it has used.
+    /// The number of ticks used of the current quantum.
     used: u64,
     end: u64,
 }
@@ -36,19 +35,20 @@ struct Model<'a> {
     /// The job on the processor, and the ticks of switching that are left.
     running: Option<(usize, u64)>,
     last: Option<usize>,
-    /// Jobs in I/O with its end, in the order of their requests.
+    /// The jobs doing I/O, each with its completion tick, in request order.
     io: Vec<(usize, u64)>,
+    /// The tick at which each device becomes free.
     devices: [u64; 3],
     now: u64,
 }
 
 impl Model<'_> {
-    fn left(&self, job: usize, count: usize) -> i64 {
+    /*>>remaining_cpu*/ fn left(&self, job: usize, count: usize) -> i64 {
         let bursts = self.jobs[job].bursts.iter().take(count);
         bursts.map(|burst| if let Burst::Cpu(ticks) = burst { *ticks as i64 } else { 0 }).sum()
     }
 
-    /// What preemption compares.
+    /// Returns the value that selection and preemption compare. Smaller values run first.
     fn key(&self, job: usize) -> i64 {
         match self.method.discipline() {
             _ if self.method == Method::Feedback => self.jobs[job].level as i64,
@@ -70,20 +70,20 @@ impl Model<'_> {
     }
 
     fn head(&self) -> Option<usize> {
-        let is_line = match self.method.discipline() {
+        let is_fifo = match self.method.discipline() {
             Discipline::PreemptivePriority => self.settings.preempted_to_back,
             discipline => matches!(discipline, Discipline::Fcfs | Discipline::RoundRobin),
         };
         let tie = |job: usize| match self.level(job) {
             Level::Sjf => (self.left(job, usize::MAX), self.jobs[job].arrival, job),
-            _ if is_line => (0, 0, 0),
+            _ if is_fifo => (0, 0, 0),
             _ => (0, self.jobs[job].arrival, job),
         };
         self.ready.iter().copied().min_by_key(|job| (self.key(*job), tie(*job)))
     }
 
-    /// A job has arrived, or finished a burst.
-    fn go_on(&mut self, job: usize) {
+    /// Starts the next burst of a job that has arrived or finished a burst, or else completes the job.
+    /*>>advance_job*/ fn go_on(&mut self, job: usize) {
         match self.jobs[job].bursts.first().copied() {
             None => self.jobs[job].end = self.now,
             Some(Burst::Cpu(_)) => self.ready.push(job),
@@ -100,15 +100,15 @@ impl Model<'_> {
         let is_expired = self.level(job) == Level::Quantum(Duration(self.jobs[job].used * SECOND));
         let is_over = matches!(self.jobs[job].bursts[0], Burst::Cpu(0));
         let is_feedback = self.method == Method::Feedback;
-        let own = &mut self.jobs[job];
+        let state = &mut self.jobs[job];
         if is_expired {
-            own.level = (own.level + 1).min(self.settings.levels.len() - 1);
+            state.level = (state.level + 1).min(self.settings.levels.len() - 1);
         }
         if is_expired || is_over && !is_feedback {
-            own.used = 0;
+            state.used = 0;
         }
         if is_over {
-            own.bursts.remove(0);
+            state.bursts.remove(0);
         }
         if is_over || is_expired {
             self.running = None;
@@ -134,10 +134,10 @@ impl Model<'_> {
         self.running = Some((head, if switches { self.settings.context_switch.0 / SECOND } else { 0 }));
     }
 
-    /// The job that runs in this tick.
+    /// Advances the model by one tick, and returns the job that ran.
     fn tick(&mut self) -> Option<usize> {
-        let is_early = self.method == Method::Feedback || !self.settings.rules.arrival_first;
-        if is_early
+        let expires_first = self.method == Method::Feedback || !self.settings.rules.arrival_first;
+        if expires_first
             && self.running.is_some_and(|(job, _)| self.level(job) != Level::Fcfs && self.level(job) != Level::Sjf)
         {
             self.end_turn();
@@ -160,9 +160,9 @@ impl Model<'_> {
             *switching -= 1;
             return None;
         }
-        let own = &mut self.jobs[*job];
-        own.used += 1;
-        if let Burst::Cpu(left) = &mut own.bursts[0] {
+        let state = &mut self.jobs[*job];
+        state.used += 1;
+        if let Burst::Cpu(left) = &mut state.bursts[0] {
             *left -= 1;
         }
         Some(*job)
@@ -177,7 +177,7 @@ fn draw_job(rng: &mut Rng) -> (Job, Row) {
         _ => Burst::Io(1 + rng.below(5), rng.below(3) as usize),
     };
     let bursts: Vec<_> = (first..=count).map(burst).collect();
-    let word = |burst: &Burst| match burst {
+    let format_burst = |burst: &Burst| match burst {
         Burst::Cpu(ticks) => ticks.to_string(),
         Burst::Io(ticks, device) => format!("({} {ticks})", ["", "disk", "tape"][*device]),
     };
@@ -185,7 +185,7 @@ fn draw_job(rng: &mut Rng) -> (Job, Row) {
     let arrival = rng.below(10);
     let priority = rng.below(3) as i64;
     let row =
-        [String::new(), arrival.to_string(), bursts.iter().map(word).collect(), priority.to_string(), String::new()];
+        [String::new(), arrival.to_string(), bursts.iter().map(format_burst).collect(), priority.to_string(), String::new()];
     (Job { arrival, priority, bursts, work, ..Job::default() }, row)
 }
 
@@ -215,13 +215,13 @@ fn a_thousand_random_tables_with_bursts_devices_and_switches_equal_the_model() {
         let ran = |tick| {
             schedule.bars.iter().find(|bar| (bar.start.0..bar.end.0).contains(&(tick * SECOND))).map(|bar| bar.job)
         };
-        let (own, expected): (Vec<_>, Vec<_>) = ticks.map(|tick| (ran(tick), model.tick())).unzip();
-        if own != expected || !schedule.times.iter().map(|it| it.end.0 / SECOND).eq(model.jobs.iter().map(|it| it.end))
+        let (actual, expected): (Vec<_>, Vec<_>) = ticks.map(|tick| (ran(tick), model.tick())).unzip();
+        if actual != expected || !schedule.times.iter().map(|times| times.end.0 / SECOND).eq(model.jobs.iter().map(|job| job.end))
         {
-            let [own, expected] = [own, expected]
-                .map(|it| it.iter().map(|job| job.map_or(".".to_owned(), |job| job.to_string())).collect::<String>());
+            let [actual, expected] = [actual, expected]
+                .map(|timeline| timeline.iter().map(|job| job.map_or(".".to_owned(), |job| job.to_string())).collect::<String>());
             differences.push(format!(
-                "seed {seed}, {} {} {context_switch}: {rows:?}\n{own}\n{expected}",
+                "seed {seed}, {} {} {context_switch}: {rows:?}\n{actual}\n{expected}",
                 method.key(),
                 settings.to_link_word()
             ));

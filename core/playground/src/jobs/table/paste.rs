@@ -40,7 +40,7 @@ impl PastedTable {
     /// Reads a table whose headings are known or in `map`.
     ///
     /// # Errors
-    /// Fails if a column is missing or a cell cannot be read.
+    /// Returns an error if a column is missing or a cell cannot be read.
     pub fn with_header(text: &str, map: &ColumnMap, unit: TimeUnit) -> Result<Self, TableError> {
         let MappedTable { mut table, additions, time_units, .. } = read_mapped(text, map)?;
         let seconds = match time_units[..] {
@@ -80,7 +80,7 @@ impl PastedTable {
             row
         };
         let rows: Vec<_> = lines.iter().map(to_row).collect();
-        // Times in several units stay as they are, so that the table marks their cells.
+        // Times in mixed units are left unchanged, so that the table marks their cells as invalid.
         Self::without_shared_unit(rows.clone()).unwrap_or(Self { rows, notes: Vec::new() })
     }
 
@@ -112,8 +112,8 @@ fn unit_note(seconds: f64) -> String {
 fn split_lines(text: &str) -> Vec<&str> {
     let lines: Vec<_> = text.lines().filter(|line| !line.trim().is_empty()).collect();
     let [line] = lines[..] else { return lines };
-    for mark in [';', ','] {
-        let parts: Vec<_> = line.split(mark).map(str::trim).filter(|part| !part.is_empty()).collect();
+    for separator in [';', ','] {
+        let parts: Vec<_> = line.split(separator).map(str::trim).filter(|part| !part.is_empty()).collect();
         if parts.len() > 1 && parts.iter().all(|part| part.split_whitespace().count() > 1) {
             return parts;
         }
@@ -121,25 +121,25 @@ fn split_lines(text: &str) -> Vec<&str> {
     lines
 }
 
-/// The cells of a line: between tabs, else bars, semicolons, commas, or blanks. A line that only draws a table has none.
+/// Splits `line` at tabs, or else at pipes, semicolons, commas or spaces. A horizontal rule has no cells.
 fn cells(line: &str) -> Vec<&str> {
     let line = line.trim_matches([' ', '\r', '|']);
-    if line.chars().all(|letter| "|-+:=,; \t".contains(letter)) {
+    if line.chars().all(|ch| "|-+:=,; \t".contains(ch)) {
         return Vec::new();
     }
-    let mark = SEPARATORS.into_iter().find(|mark| line.contains(*mark));
-    match mark {
-        Some(mark) => line.split(mark).map(|cell| cell.trim().trim_matches('"')).collect(),
+    let separator = SEPARATORS.into_iter().find(|separator| line.contains(*separator));
+    match separator {
+        Some(separator) => line.split(separator).map(|cell| cell.trim().trim_matches('"')).collect(),
         None => with_bursts(line).unwrap_or_else(|| line.split_whitespace().collect()),
     }
 }
 
-/// The cells of `P1 0 3 (2) 2 1`: its list of bursts ends with the number after the last parenthesis.
+/// Splits a line such as `P1 0 3 (2) 2 1` into cells. The burst list ends with the number after the last parenthesis.
 fn with_bursts(line: &str) -> Option<Vec<&str>> {
     let (name, rest) = line.split_once(' ')?;
     let (arrival, rest) = rest.trim_start().split_once(' ')?;
-    let behind = rest.rsplit_once([')', '）'])?.1.trim_start();
-    let others = behind.split_once(' ').map_or("", |(_, others)| others);
+    let after_io = rest.rsplit_once([')', '）'])?.1.trim_start();
+    let others = after_io.split_once(' ').map_or("", |(_, others)| others);
     Some(
         [name, arrival, rest[..rest.len() - others.len()].trim()]
             .into_iter()
