@@ -1,6 +1,4 @@
-//! The commands and exit codes: 0 for success, 1 for invalid input or an unmet expectation, 2 for a usage error, 3 for the
-//! answer no about a cluster, a history or a safety property, 4 for an undecided one. A closed pipe (`| head`) changes none
-//! of these. `test` has the exit codes of Maelstrom.
+//! The subcommands and their exit codes: 0 for success, 1 for invalid input or an unmet expectation, 2 for a usage error, 3 for a negative verdict about a cluster, a history or a safety property, and 4 for an undecided verdict. A closed pipe (`| head`) does not change the exit code. `switchyard test` uses the exit codes of Maelstrom, Jepsen's workbench for distributed systems, instead.
 
 mod backlog;
 mod check;
@@ -42,8 +40,9 @@ use std::io::{self, Write};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-/// The exit codes of the answers no and unknown. A script can tell them from 1, invalid input, and 2, a usage error.
+/// The exit code of a negative verdict. It differs from 1 (invalid input) and 2 (usage error), so that scripts can distinguish them.
 const EXIT_NO: u8 = 3;
+/// The exit code of an undecided verdict.
 const EXIT_UNKNOWN: u8 = 4;
 
 #[derive(Parser)]
@@ -57,7 +56,7 @@ struct Cli {
     max_memory: memory::Size,
 }
 
-// A summary fits a line of the overview. `help::pages` has each command's group, examples and exit codes.
+// Each variant's doc comment must fit on one line of `switchyard --help`. `help::pages` defines each command's group, examples and exit codes.
 #[derive(Subcommand)]
 enum Command {
     /// Open the site, or a file in it, in your browser
@@ -130,13 +129,13 @@ enum Command {
     },
 }
 
-/// All commands with their arguments and help.
+/// Returns the clap definition of the program, with all subcommands, arguments and help texts.
 fn command() -> clap::Command {
     help::add(Cli::command())
 }
 
 pub fn main() -> ExitCode {
-    // Reading `--script` compiles its file.
+    // Parsing `--script` compiles the script, so the script engine must be installed first.
     switchyard::script::install();
     let matches = command().try_get_matches().unwrap_or_else(|error| end_early(&error));
     let Cli { command, max_memory } = Cli::from_arg_matches(&matches).unwrap_or_else(|error| end_early(&error));
@@ -182,8 +181,8 @@ fn execute(command: Command) -> Result<ExitCode> {
     }
 }
 
-/// Ends the program for --help, --version and usage errors. To `test`, clap's exit code 2 is the verdict unknown.
-fn end_early(error: &clap::Error) -> ! {
+/// Exits the process for `--help`, `--version` and usage errors. A usage error of `switchyard test` gets a different exit code, because clap's code 2 means an unknown verdict there.
+/*>>exit_with_clap_error*/ fn end_early(error: &clap::Error) -> ! {
     #[cfg(unix)]
     if error.use_stderr() {
         let matches = Cli::command().ignore_errors(true).try_get_matches();
@@ -195,7 +194,7 @@ fn end_early(error: &clap::Error) -> ! {
     error.exit()
 }
 
-/// Ends the program for a usage error that shows only after parsing.
+/// Exits the process with a usage error of the subcommand `name` that can be detected only after parsing.
 fn exit_with_usage(name: &str, kind: ErrorKind, message: &str) -> ! {
     let mut program = command();
     program.build();
@@ -203,8 +202,8 @@ fn exit_with_usage(name: &str, kind: ErrorKind, message: &str) -> ! {
 }
 
 impl Command {
-    /// True where `--states`, `--effort` or the size of a database say how much memory is wanted.
-    fn has_own_bounds(&self) -> bool {
+    /// Returns whether the command's memory use is already determined by `--states`, `--effort` or the size of a database.
+    /*>>has_separate_memory_bound*/ fn has_own_bounds(&self) -> bool {
         matches!(self, Self::Explore(_) | Self::Check(_) | Self::Show(_) | Self::Merge(_))
     }
 }
@@ -226,7 +225,7 @@ fn schema() -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// How many threads run at once unless a flag says otherwise.
+/// Returns the number of available CPU cores, which is the default number of threads.
 fn cores() -> usize {
     std::thread::available_parallelism().map_or(1, usize::from)
 }

@@ -21,9 +21,7 @@
 //!
 //! # The map
 //!
-//! This crate is a facade, and the command line. The code is in the crates `switchyard-NAME`, in the folders `core/NAME`, so that the
-//! compiler enforces the layers and an edit is tested by its own crate. An import names the crate that it is from. Only the paths of the
-//! facade are stable; an item with `#[doc(hidden)]` is public only because it crosses a crate.
+//! This crate contains the command line and a facade that re-exports the library. The library's code is in the crates `switchyard-NAME`, in the folders `core/NAME`, so that the compiler enforces the layers and an edit is tested by its own crate. Internal imports name the defining crate. Only the facade's paths are stable; an item with `#[doc(hidden)]` is public only because another crate of the workspace uses it.
 //!
 //! ```text
 //! base ─┬─ consensus ─────────────┐                     ┌─ import ── cluster ──┐
@@ -31,7 +29,7 @@
 //!                                                                 └─ solve     └─ laboratory (on session alone)
 //! ```
 //!
-//! | crate | modules | what they are | it must not know |
+//! | crate | modules | contents | must not depend on |
 //! | --- | --- | --- | --- |
 //! | `base` | [`clock`], [`ids`], [`rng`], [`dist`], [`pending`], [`graph`], [`failure`], [`hint`], [`policy`] | time, identifiers, random streams, distributions, the event queue, dependency graphs, YAML with source positions, policy tables | any policy, protocol or scenario |
 //! | `consensus` | [`consensus`] | Raft, Paxos, Multi-Paxos, Zab, Viewstamped Replication and primary-backup, as pure state machines | a clock, a network, a disk, the scheduler |
@@ -45,16 +43,14 @@
 //! | `session` | [`session`], [`builtin`], [`link`], [`causality`], [`race`], [`cost`], [`exercise`], [`export`] | runs that are rewound, branched, shared, explained, raced, graded and exported; the built-in scenarios | importers |
 //! | `solve` | [`solve`] | textbook exercises: cases in, answers out | sessions, importers |
 //! | `laboratory` | [`lab`] | simulated key-value stores, protocols step by step, searches for counterexamples; the host of `switchyard test` | importers, processes |
-//! | `playground` | [`jobs`], [`subject`], [`homework`], [`class`], [`markup`] | a table of jobs on one processor; homework sheets made from it, and the completion codes of a class; the subject of a scenario, which selects its picture; the page is built on this crate | `solve` and `lab`, so the page does not wait for them |
+//! | `playground` | [`jobs`], [`subject`], [`homework`], [`class`], [`markup`] | a table of jobs on one processor; homework sheets made from it, and the completion codes of a class; the subject of a scenario, which selects its picture; the page is built on this crate | `solve` and `lab`, so that building the page does not wait for them |
 //! | `text` | none | the language, a text in both languages, templates | any other crate |
 //! | `office` | none | workbooks, GBK and archives of submissions as plain text, for `grade`, `class` and the guide | exercises |
 //! | `serve` | none | the web server of `switchyard serve`, on loopback | the simulator |
-//! | `script` | `script::install` | the interpreter of the policies in [`script`]: Rhai, bounded and deterministic; it stands on `base` alone | what a script is for |
+//! | `script` | `script::install` | the interpreter of the policies in [`script`]: Rhai, bounded and deterministic; depends only on `base` | what a script is for |
 //! | `history`, `diagram`, `explore` | their own | consistency checkers, space-time diagrams, a model checker | the simulator |
 //!
-//! A policy sees its family's trait and plain values, nothing of the world. To add a policy, write one file with an
-//! `ENTRY` and the trait's methods, and add its `mod` line and its place in the family's table; choosers, `switchyard
-//! list`, scenario reading, the schema and the tests take it from there.
+//! A policy depends only on its family's trait and on plain values, never on the `World`. To add a policy, write one file with an `ENTRY` and the trait's methods, then add its `mod` line and its row in the family's table. The policy menus, `switchyard list`, the scenario parser, the schema and the tests all read that table.
 
 pub use switchyard_laboratory as lab;
 pub use switchyard_playground::{

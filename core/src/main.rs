@@ -1,4 +1,4 @@
-//! The command line: the same core as the page, headless.
+//! The `switchyard` executable: a command line for the same simulator that the web page runs.
 
 mod cli;
 

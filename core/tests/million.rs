@@ -1,7 +1,7 @@
-//! Logs of any length: they are read as they come, and take memory in proportion to their jobs.
+//! Tests that long job logs are streamed, and that memory use is proportional to the number of jobs.
 
 #![cfg(not(target_arch = "wasm32"))]
-#![allow(unsafe_code)] // an allocator that counts
+#![allow(unsafe_code)] // `GlobalAlloc` is an unsafe trait.
 
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::io::{BufReader, Read};
@@ -12,38 +12,38 @@ use switchyard::import::{self, Incoming};
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
 
-/// Counts what is allocated, and the most that ever was. The tests take turns.
-struct Counting;
+/// An allocator that tracks the current and peak number of allocated bytes. The counters are global, so tests run one at a time under `TEST_LOCK`.
+/*>>CountingAllocator*/ struct Counting;
 
-static TURN: Mutex<()> = Mutex::new(());
+/*>>TEST_LOCK*/ static TURN: Mutex<()> = Mutex::new(());
 
-static NOW: AtomicUsize = AtomicUsize::new(0);
-static MOST: AtomicUsize = AtomicUsize::new(0);
+/*>>CURRENT_BYTES*/ static NOW: AtomicUsize = AtomicUsize::new(0);
+/*>>PEAK_BYTES*/ static MOST: AtomicUsize = AtomicUsize::new(0);
 
 // SAFETY: the system's allocator does all the work.
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         MOST.fetch_max(NOW.fetch_add(layout.size(), Relaxed) + layout.size(), Relaxed);
-        // SAFETY: as the caller promises.
+        // SAFETY: the caller upholds the contract of `GlobalAlloc::alloc`.
         unsafe { System.alloc(layout) }
     }
 
-    unsafe fn dealloc(&self, place: *mut u8, layout: Layout) {
+    unsafe fn dealloc(&self, pointer: *mut u8, layout: Layout) {
         NOW.fetch_sub(layout.size(), Relaxed);
-        // SAFETY: as the caller promises.
-        unsafe { System.dealloc(place, layout) }
+        // SAFETY: the caller upholds the contract of `GlobalAlloc::dealloc`.
+        unsafe { System.dealloc(pointer, layout) }
     }
 }
 
 #[global_allocator]
 static COUNTING: Counting = Counting;
 
-/// A file that is made while it is read.
-struct Made<F> {
+/// A reader that generates its lines on demand.
+/*>>GeneratedFile*/ struct Made<F> {
     line: F,
     next: usize,
     lines: usize,
-    left: Vec<u8>,
+    /*>>buffer*/ left: Vec<u8>,
 }
 
 impl<F: Fn(usize) -> String> Read for Made<F> {
@@ -59,9 +59,9 @@ impl<F: Fn(usize) -> String> Read for Made<F> {
     }
 }
 
-/// Reads a file of so many lines and runs it to its end; the most memory that took, in bytes for each task.
+/// Imports and runs a generated file of `lines` lines, and returns the peak memory use in bytes per task.
 fn run(name: &str, lines: usize, line: impl Fn(usize) -> String) -> usize {
-    let _turn = TURN.lock().unwrap_or_else(PoisonError::into_inner);
+    let _guard = TURN.lock().unwrap_or_else(PoisonError::into_inner);
     let before = NOW.load(Relaxed);
     MOST.store(before, Relaxed);
     let incoming =
@@ -74,7 +74,7 @@ fn run(name: &str, lines: usize, line: impl Fn(usize) -> String) -> usize {
     (MOST.load(Relaxed) - before) / lines
 }
 
-/// A debug build takes a tenth of the tasks: the figures for each are the same.
+/// The number of tasks in the large runs. A debug build uses a tenth, which gives the same memory per task.
 const MILLION: usize = if cfg!(debug_assertions) { 100_000 } else { 1_000_000 };
 
 #[test]
@@ -88,10 +88,10 @@ fn a_million_jobs_take_memory_in_proportion() {
             format!("{id} {submit} -1 {run} {processors} -1 -1 {processors} 1000 -1 1 {} 1 -1 1 -1 -1 -1\n", id % 300)
         }
     };
-    let few = run("log.swf", MILLION / 10, job);
-    let many = run("log.swf", MILLION, job);
-    assert!(many < 1_000, "{few} bytes a job, then {many}");
-    assert!(many < few * 5 / 4, "{few} bytes a job, then {many}");
+    let small_run = run("log.swf", MILLION / 10, job);
+    let large_run = run("log.swf", MILLION, job);
+    assert!(large_run < 1_000, "{small_run} bytes a job, then {large_run}");
+    assert!(large_run < small_run * 5 / 4, "{small_run} bytes a job, then {large_run}");
 }
 
 #[test]
@@ -100,8 +100,8 @@ fn a_million_rows_take_memory_in_proportion() {
         0 => "process;arrival time;burst time;priority\n".to_owned(),
         _ => format!("P{id};{},{};1,5;{}\n", id * 2, id % 10, id % 7),
     };
-    let few = run("tasks.csv", MILLION / 10, row);
-    let many = run("tasks.csv", MILLION, row);
-    assert!(many < 1_200, "{few} bytes a task, then {many}");
-    assert!(many < few * 5 / 4, "{few} bytes a task, then {many}");
+    let small_run = run("tasks.csv", MILLION / 10, row);
+    let large_run = run("tasks.csv", MILLION, row);
+    assert!(large_run < 1_200, "{small_run} bytes a task, then {large_run}");
+    assert!(large_run < small_run * 5 / 4, "{small_run} bytes a task, then {large_run}");
 }

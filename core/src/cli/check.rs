@@ -67,10 +67,11 @@ struct Report<'a> {
     consistency: &'a str,
     #[serde(flatten)]
     verdict: &'a Verdict,
-    /// Elle's names of the findings.
+    /// The names that Elle, Jepsen's transaction checker, uses for the anomalies found.
     anomalies: BTreeSet<String>,
-    /// For each finding, the steps of its cycle that are real time.
+    /// The real-time edges in the dependency cycle of each finding.
     real_time: Vec<Vec<(usize, usize)>>,
+    /// The numbers of the input lines that are not part of the history, such as other log messages.
     left_out: &'a [usize],
     sentences: &'a [String],
     history: &'a History,
@@ -78,24 +79,24 @@ struct Report<'a> {
 
 pub fn check(options: &Options) -> Result<ExitCode> {
     let name = || input::display_name(&options.file);
-    let mut reading = {
+    let mut parsed = {
         let bytes = lab::read_recording(&options.file)?;
         ForeignFile::refuse(&bytes).with_context(name)?;
         read_all(&import::decode_text(&bytes).with_context(name)?).with_context(name)?
     };
-    reading.history.model = options.model.unwrap_or(reading.history.model);
-    reading.history.initial = options.initial.clone().unwrap_or(reading.history.initial);
-    let history = &reading.history;
-    let question = options.question(&reading.history);
+    parsed.history.model = options.model.unwrap_or(parsed.history.model);
+    parsed.history.initial = options.initial.clone().unwrap_or(parsed.history.initial);
+    let history = &parsed.history;
+    let question = options.question(&parsed.history);
     let criterion = options.consistency.unwrap_or(Criterion::Plain(question.consistency));
     let verdict = criterion.judge(history, &question).with_context(name)?;
-    let (consistency, called) = criterion.words();
-    let mut sentences = describe_as(history, question.consistency, called, &verdict);
-    let is_timeless = verdict.holds == Holds::Yes && matches!(question.consistency, Consistency::Isolation(_));
-    // They follow the verdict and the count of operations.
+    let (consistency, display_name) = criterion.words();
+    let mut sentences = describe_as(history, question.consistency, display_name, &verdict);
+    let ignores_real_time = verdict.holds == Holds::Yes && matches!(question.consistency, Consistency::Isolation(_));
+    // Insert the notes after the first two sentences, which give the verdict and the number of operations.
     sentences.splice(
         2..2,
-        reading.note().into_iter().chain(is_timeless.then(|| options.stale_read_note(history, question))),
+        parsed.note().into_iter().chain(ignores_real_time.then(|| options.stale_read_note(history, question))),
     );
     let text = match options.format {
         Format::Text => sentences.join("\n"),
@@ -104,7 +105,7 @@ pub fn check(options: &Options) -> Result<ExitCode> {
             verdict: &verdict,
             anomalies: verdict.findings.iter().filter_map(Finding::elle_name).collect(),
             real_time: verdict.findings.iter().map(Finding::real_time).collect(),
-            left_out: &reading.left_out,
+            left_out: &parsed.left_out,
             sentences: &sentences,
             history,
         })?,
@@ -122,16 +123,16 @@ impl Options {
     fn question(&self, history: &History) -> Question {
         let mut question = Question { work: Work(Work::DEFAULT.0 * self.effort), ..Question::about(history) };
         if self.max_versions.is_some() || self.max_behind.is_some() {
-            // Reading the decimal text again scales it without the error of a product: 0.29 × 100 is below 29.
-            let units =
-                |time: f64| format!("{time}e{}", history.decimals).parse().map_or(i64::MAX, |it: f64| it as i64);
-            question.bound = Bound { versions: self.max_versions, behind: self.max_behind.map(units) };
+            // Scale by parsing with a decimal exponent, which avoids the rounding error of a multiplication: 0.29 × 100 is below 29.
+            let to_time_units =
+                |time: f64| format!("{time}e{}", history.decimals).parse().map_or(i64::MAX, |scaled: f64| scaled as i64);
+            question.bound = Bound { versions: self.max_versions, behind: self.max_behind.map(to_time_units) };
             question.consistency = Consistency::BoundedStaleness;
         }
         Question { consistency: self.consistency.map_or(question.consistency, Criterion::consistency), ..question }
     }
 
-    /// Isolation allows stale reads. Without `--consistency`, a note reports whether there is one.
+    /// Returns a note on real-time order, because isolation levels allow stale reads. Stale reads are searched for only if `--consistency` was not passed.
     fn stale_read_note(&self, history: &History, question: Question) -> String {
         let strict =
             self.consistency.is_none().then(|| transactions::strictly_serializable(history, question.work).ok());
@@ -149,15 +150,15 @@ fn parse_model(name: &str) -> Result<Model, String> {
     Model::named(name).ok_or_else(|| expected(name, &Model::ALL.map(|(name, _)| name)))
 }
 
-/// Eventual consistency is left out: it takes a run that compares the replicas, and cannot be read from a history.
+/// Parses the name of a consistency model. Eventual consistency is rejected: checking it needs a run that compares the replicas, and a history is not enough.
 pub fn parse_criterion(name: &str) -> Result<Criterion, String> {
-    let is_checkable = |it: &Criterion| *it != Criterion::Plain(Consistency::EVENTUAL);
-    let names: Vec<_> = Criterion::all().filter(is_checkable).map(|it| it.words().0).collect();
+    let is_checkable = |criterion: &Criterion| *criterion != Criterion::Plain(Consistency::EVENTUAL);
+    let names: Vec<_> = Criterion::all().filter(is_checkable).map(|criterion| criterion.words().0).collect();
     Criterion::named(name).filter(is_checkable).ok_or_else(|| expected(name, &names))
 }
 
-fn expected(name: &str, known: &[&str]) -> String {
-    format!("expected one of {}{}", known.join(", "), hint(name, known))
+/*>>unknown_name_message*/ fn expected(name: &str, valid_names: &[&str]) -> String {
+    format!("expected one of {}{}", valid_names.join(", "), hint(name, valid_names))
 }
 
 fn parse_duration(text: &str) -> Result<f64, String> {

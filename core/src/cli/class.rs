@@ -1,4 +1,4 @@
-//! `switchyard class`: checks all completion codes in a text. An invalid code is a row of the table, not an error.
+//! `switchyard class`: verifies all completion codes (students' proofs of having solved an exercise) in a text. An invalid code is reported as a row of the table, not as an error.
 
 use super::homework::LanguageFlag;
 use super::{input, output, verify};
@@ -43,14 +43,14 @@ enum Format {
 }
 
 pub fn class(options: &Options) -> Result<ExitCode> {
-    let own = options.exercise.iter().map(|source| verify::read_assignment(source)).collect::<Result<Vec<_>>>()?;
+    let custom_exercises = options.exercise.iter().map(|source| verify::read_assignment(source)).collect::<Result<Vec<_>>>()?;
     let sources = input::expand_patterns(&options.files);
     let name = || hint::cut(&input::display_name(&sources.join(" ")), 200);
     let text = match &sources.iter().flat_map(|source| input::read_download(source)).collect::<Vec<_>>()[..] {
         [file] if file.path == sources[0] => file.decode_text(),
         files => switchyard_office::submissions_csv(files),
     };
-    let class = Class::new(&text.with_context(name)?, &own, options.lang.into());
+    let class = Class::new(&text.with_context(name)?, &custom_exercises, options.lang.into());
     let class = class.map_err(Error::msg).with_context(name)?;
     let text = match options.format {
         Format::Text => format!("{}\n{}\n", output::align_columns(&class.rows(), "  ", 40), class.summary()),

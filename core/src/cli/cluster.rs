@@ -1,4 +1,4 @@
-//! `switchyard cluster`: questions about a Kubernetes cluster, from what `kubectl get` printed of it.
+//! `switchyard cluster`: answers questions about a Kubernetes cluster from the output of `kubectl get`.
 
 mod tables;
 
@@ -82,7 +82,7 @@ struct Nodes {
 }
 
 pub fn cluster(options: &Options) -> Result<ExitCode> {
-    // A dump as it was read, its text, and its trees.
+    // Allow memory for the raw bytes of a dump, its decoded text and its parse trees.
     memory::allow_extra_bytes(4 * DUMP_LIMIT as u64);
     let mut files = Vec::new();
     for source in &input::expand_patterns(&options.files) {
@@ -92,20 +92,20 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
     let evicts = matches!(options.question, None | Some(Question::Drain(_) | Question::Upgrade(_) | Question::Repack));
     snapshot.notes().iter().filter(|note| evicts || note.phrase != Phrase::NoBudgets).for_each(output::note);
     let format = options.format;
-    let what_if = |change| snapshot.what_if(&change).map(|it| (format.write(&it, tables::what_if), is_success(&it)));
+    let what_if = |change| snapshot.what_if(&change).map(|outcome| (format.write(&outcome, tables::what_if), is_success(&outcome)));
     let (text, is_yes) = match &options.question {
         None => (format.write(&snapshot.overview(), tables::overview), true),
         Some(Question::Why { pod: Some(pod) }) => {
-            snapshot.why(pod).map(|it| (format.write(&it, tables::explanation), is_schedulable(&it)))?
+            snapshot.why(pod).map(|explanation| (format.write(&explanation, tables::explanation), is_schedulable(&explanation)))?
         }
         Some(Question::Why { pod: None }) => {
-            let all = snapshot
+            let explanations = snapshot
                 .overview()
                 .pending
                 .iter()
                 .map(|group| snapshot.why(&group.pod))
                 .collect::<Result<Vec<_>, _>>()?;
-            (format.write(&all[..], tables::all_explanations), all.iter().all(is_schedulable))
+            (format.write(&explanations[..], tables::all_explanations), explanations.iter().all(is_schedulable))
         }
         Some(Question::Drain(Nodes { nodes })) => what_if(Change::Drain(nodes.join(",")))?,
         Some(Question::Lose(Nodes { nodes })) => what_if(Change::Lose(nodes.join(",")))?,
@@ -113,7 +113,7 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
         Some(Question::Scale { workload, replicas }) => what_if(Change::Scale(workload.clone(), *replicas))?,
         Some(Question::Fits { pod, at_least }) => {
             let is_file =
-                pod == "-" || cluster::is_manifest_name(pod) || fs::metadata(pod).is_ok_and(|it| !it.is_dir());
+                pod == "-" || cluster::is_manifest_name(pod) || fs::metadata(pod).is_ok_and(|metadata| !metadata.is_dir());
             let fits = if is_file { snapshot.fits(&file(pod)?) } else { snapshot.fits_like(pod) }?;
             (
                 format.write(&fits, tables::fits),
@@ -130,8 +130,8 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
     Ok(if is_yes { ExitCode::SUCCESS } else { ExitCode::from(EXIT_NO) })
 }
 
-fn is_schedulable(why: &Explanation) -> bool {
-    why.schedulable && !why.cause.is_unchecked()
+fn is_schedulable(explanation: &Explanation) -> bool {
+    explanation.schedulable && !explanation.cause.is_unchecked()
 }
 
 fn is_success(result: &WhatIf) -> bool {
@@ -141,18 +141,18 @@ fn is_success(result: &WhatIf) -> bool {
 impl Format {
     fn write<T: Serialize + ?Sized>(self, answer: &T, table: fn(&T) -> String) -> String {
         match self {
-            // Names and messages come from files, and a terminal obeys control characters.
-            Self::Text => table(answer).replace(|letter: char| letter.is_control() && letter != '\n', "\u{fffd}"),
+            // Names and messages come from untrusted files, and a terminal would interpret their control characters.
+            Self::Text => table(answer).replace(|ch: char| ch.is_control() && ch != '\n', "\u{fffd}"),
             Self::Json => serde_json::to_string_pretty(answer).expect("answers have text keys") + "\n",
         }
     }
 }
 
-fn add(source: &str, files: &mut Vec<File>) -> Result<()> {
+/*>>add_source*/ fn add(source: &str, files: &mut Vec<File>) -> Result<()> {
     files.push(match source {
         _ if Path::new(source).exists() => file(source)?,
         "example" => File { name: source.to_owned(), bytes: cluster::EXAMPLE.into() },
-        _ if source.rsplit('#').next().is_some_and(|it| it.starts_with(LINK_PREFIX)) => cluster::from_link(source)?,
+        _ if source.rsplit('#').next().is_some_and(|fragment| fragment.starts_with(LINK_PREFIX)) => cluster::from_link(source)?,
         _ => file(source)?,
     });
     let size: usize = files.iter().map(|file| file.bytes.len()).sum();
@@ -160,24 +160,24 @@ fn add(source: &str, files: &mut Vec<File>) -> Result<()> {
     Ok(())
 }
 
-fn file(source: &str) -> Result<File> {
+/*>>read_file*/ fn file(source: &str) -> Result<File> {
     let name = input::display_name(source);
     let mut bytes = Vec::new();
     if source != "-" {
         guard::protect(Path::new(source), Role::Input);
     }
-    let most = DUMP_LIMIT as u64 + 1;
+    let max_bytes = DUMP_LIMIT as u64 + 1;
     let read = match source {
-        "-" => input::stdin().take(most).read_to_end(&mut bytes),
+        "-" => input::stdin().take(max_bytes).read_to_end(&mut bytes),
         _ => fs::File::open(source).and_then(|file| {
             // `take` hides the file's size, and a buffer that grows copies the dump several times.
-            bytes.reserve_exact(file.metadata()?.len().min(most) as usize);
-            file.take(most).read_to_end(&mut bytes)
+            bytes.reserve_exact(file.metadata()?.len().min(max_bytes) as usize);
+            file.take(max_bytes).read_to_end(&mut bytes)
         }),
     };
     read.with_context(|| format!("{name} cannot be read"))?;
     if bytes.len() > DUMP_LIMIT {
-        // The kind of a file says more than its size.
+        // An error about the wrong file type is more helpful than one about the size.
         switchyard::import::ForeignFile::refuse(&bytes).with_context(|| name.clone())?;
     }
     Ok(File { name, bytes })

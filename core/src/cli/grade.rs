@@ -1,12 +1,11 @@
-//! `switchyard grade`: grades what students hand in for one exercise. A submission that cannot be read has no score, and is no
-//! error.
+//! `switchyard grade`: grades students' submissions for one exercise. An unreadable submission gets no score and is not an error.
 //!
-//! | module | what it is |
+//! | module | purpose |
 //! | --- | --- |
-//! | `submissions`, `html` | the students in the arguments, and the text of what they handed in |
+//! | `submissions`, `html` | find the students in the arguments and extract their answers |
 //! | `scripts`, `codes`, `programs` | a grader for each kind of exercise |
-//! | `report` | the marks as a table, CSV, JSON and Gradescope's results |
-//! | `junit` | the marks as JUnit XML |
+//! | `report` | the results as a table, CSV, JSON and Gradescope's format |
+//! | `junit` | the results as JUnit XML |
 
 mod codes;
 mod html;
@@ -31,7 +30,7 @@ use switchyard::exercise::puzzle;
 use switchyard::markup::Lang;
 use switchyard_office::File;
 
-/// How many of a student's files are graded, from the last.
+/// The maximum number of files graded per student, starting from the last file.
 const ATTEMPTS_MAX: usize = 20;
 
 #[derive(Args)]
@@ -72,17 +71,17 @@ enum Format {
     Gradescope,
 }
 
-/// One kind of exercise.
+/// A grader for one kind of exercise.
 trait Grader: Sync {
-    /// The names of its tests.
+    /// Returns the names of the exercise's tests.
     fn test_names(&self) -> Vec<String>;
 
-    /// True for a file that is graded in place of those beside it.
+    /// Returns whether `file` looks like an answer, and so is graded in preference to the student's other files.
     fn is_submission(&self, file: &File) -> bool {
         submissions::text(file).is_ok_and(|text| self.is_answer(&text))
     }
 
-    /// True for a cell of a table that is an answer to such an exercise.
+    /// Returns whether `text`, such as a table cell, is an answer to this kind of exercise.
     fn is_answer(&self, text: &str) -> bool;
 
     /// Returns whether a cell may be the remains of an answer that an export has cut short.
@@ -90,7 +89,7 @@ trait Grader: Sync {
         false
     }
 
-    /// A mark for each test. An error says why there is none.
+    /// Returns a result for each test, or an error that explains why the attempt cannot be graded.
     fn grade(&self, attempt: &Attempt) -> Result<GradedWork>;
 }
 
@@ -100,14 +99,14 @@ struct Attempt<'a> {
     /// All of the student's files.
     #[cfg_attr(not(unix), expect(dead_code, reason = "only programs have several files"))]
     all_files: &'a [File],
-    /// Decides whether a code with this id can count for the student.
+    /// Decides whether a completion code issued to a given student ID can count for this student.
     ownership: &'a dyn Fn(&str) -> Ownership,
 }
 
 pub fn grade(options: &Options) -> Result<ExitCode> {
     let sources = input::expand_patterns(&options.submissions);
-    let is_one = options.format != Format::Gradescope || sources.len() == 1;
-    ensure!(is_one, "Gradescope's results are those of 1 submission, and {} were given", sources.len());
+    let is_count_valid = options.format != Format::Gradescope || sources.len() == 1;
+    ensure!(is_count_valid, "Gradescope's results are those of 1 submission, and {} were given", sources.len());
     let report = report(options, &sources)?;
     let text = match options.format {
         Format::Text => report.table(),
@@ -134,7 +133,7 @@ pub fn grade(options: &Options) -> Result<ExitCode> {
 }
 
 fn report(options: &Options, sources: &[String]) -> Result<Report> {
-    let page = options.site.as_ref().map(|site| format!("{}/play/", site.trim_end_matches('/'))).unwrap_or_default();
+    let page_url = options.site.as_ref().map(|site| format!("{}/play/", site.trim_end_matches('/'))).unwrap_or_default();
     let seed = options.seed.unwrap_or_else(unseen_seed);
     let report = |exercise: &str, seed, grader: &dyn Grader| {
         let mut notes = Notes::default();
@@ -154,34 +153,34 @@ fn report(options: &Options, sources: &[String]) -> Result<Report> {
         return Ok(report(key, None, &codes::PuzzleGrader(key)));
     }
     #[cfg(unix)]
-    if let Some(challenge) = switchyard::lab::workbench::CHALLENGES.iter().find(|it| it.name == options.exercise) {
+    if let Some(challenge) = switchyard::lab::workbench::CHALLENGES.iter().find(|challenge| challenge.name == options.exercise) {
         return Ok(report(challenge.name, Some(seed), &programs::ProgramGrader { challenge: *challenge, seed }));
     }
     let assignment = verify::read_assignment(&options.exercise)?;
     Ok(match assignment.coding() {
         Some(coding) => {
             let tests = &assignment.file().tests;
-            report(assignment.name(), Some(seed), &scripts::ScriptGrader::new(coding, tests, seed, &page)?)
+            report(assignment.name(), Some(seed), &scripts::ScriptGrader::new(coding, tests, seed, &page_url)?)
         }
-        None => report(assignment.name(), None, &codes::CodeGrader::new(&assignment, &page)?),
+        None => report(assignment.name(), None, &codes::CodeGrader::new(&assignment, &page_url)?),
     })
 }
 
-/// A seed of 9 digits, far from those that exercises show.
+/// Returns a random 9-digit seed, far from the seeds that exercises show to students.
 fn unseen_seed() -> u32 {
     100_000_000 + (RandomState::new().hash_one(()) % 900_000_000) as u32
 }
 
-/// Grades on all cores, and keeps the order.
-fn grade_all(grader: &dyn Grader, submissions: &[Submission], roll: &Roster) -> Vec<GradedSubmission> {
+/// Grades the submissions on all cores and returns the results in input order.
+fn grade_all(grader: &dyn Grader, submissions: &[Submission], roster: &Roster) -> Vec<GradedSubmission> {
     let grade = |submission: &Submission| GradedSubmission {
         name: submission.name.clone(),
-        student: roll.students()[submission.student_index].clone(),
-        work: best(grader, submission, roll).map_err(|error| format!("{error:#}")),
+        student: roster.students()[submission.student_index].clone(),
+        work: best(grader, submission, roster).map_err(|error| format!("{error:#}")),
     };
     thread::scope(|scope| {
-        let shares = submissions.chunks(submissions.len().div_ceil(super::cores()).max(1));
-        let workers: Vec<_> = shares.map(|share| scope.spawn(|| share.iter().map(grade).collect::<Vec<_>>())).collect();
+        let chunks = submissions.chunks(submissions.len().div_ceil(super::cores()).max(1));
+        let workers: Vec<_> = chunks.map(|chunk| scope.spawn(|| chunk.iter().map(grade).collect::<Vec<_>>())).collect();
         workers.into_iter().flat_map(|worker| worker.join().expect("grading does not panic")).collect()
     })
 }
@@ -201,30 +200,29 @@ fn withhold_uncertain_scores(graded: &mut [GradedSubmission], duplicate_groups: 
     }
 }
 
-/// Returns the best of a student's attempts. A file that could not be read outweighs a score of 0. A cell that could not be read
-/// outweighs any score but the full one, because the export may have damaged it.
-fn best(
+/// Returns the best of a student's attempts. Returns a read error instead if a file is unreadable and the best score is 0, or if a table cell is unreadable and no attempt has the full score, because the export may have damaged that cell.
+/*>>best_attempt*/ fn best(
     grader: &dyn Grader,
     Submission { student_index, files, .. }: &Submission,
-    roll: &Roster,
+    roster: &Roster,
 ) -> Result<GradedWork> {
     let (submitted, others): (Vec<_>, _) =
         files.iter().partition(|file| files.len() == 1 || grader.is_submission(file));
     let attempts = if submitted.is_empty() { others } else { submitted };
     let mut best = None::<GradedWork>;
-    let mut unread = None;
+    let mut read_error = None;
     let mut has_unread_cell = false;
     for file in attempts.into_iter().rev().take(ATTEMPTS_MAX) {
-        match grader.grade(&Attempt { file, all_files: files, ownership: &|id| roll.ownership(*student_index, id) }) {
+        match grader.grade(&Attempt { file, all_files: files, ownership: &|id| roster.ownership(*student_index, id) }) {
             Ok(work) if work.has_passed() => return Ok(work),
             Ok(work) => best = best.filter(|best| best.score() >= work.score()).or(Some(work)),
             Err(error) => {
                 has_unread_cell |= submissions::is_cell(file);
-                unread = unread.or(Some(error));
+                read_error = read_error.or(Some(error));
             }
         }
     }
-    match unread.filter(|_| has_unread_cell || best.as_ref().is_none_or(|best| best.score() == 0)) {
+    match read_error.filter(|_| has_unread_cell || best.as_ref().is_none_or(|best| best.score() == 0)) {
         Some(error) => Err(error),
         None => Ok(best.unwrap_or_else(|| GradedWork::failed(grader, "nothing was handed in"))),
     }

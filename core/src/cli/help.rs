@@ -1,5 +1,4 @@
-//! The layout of help. A command's help has examples, then arguments, then details, exit codes and its chapter. The program's own
-//! help lists the commands by task.
+//! The layout of `--help`. A subcommand's help shows examples, arguments, details, exit codes and its manual chapter, in that order. The top-level help groups the subcommands by task.
 
 mod pages;
 
@@ -9,16 +8,16 @@ use pages::{GROUPS, Page};
 use std::collections::BTreeMap;
 
 const WIDTH: usize = 80;
-const HEAD: &str = "{about}\n\n{usage-heading} {usage}\n\n{before-help}";
-/// What the last paragraph of each help begins with.
+/*>>TEMPLATE_HEADER*/ const HEAD: &str = "{about}\n\n{usage-heading} {usage}\n\n{before-help}";
+/// The prefix of the last paragraph of every help text.
 pub const DOCUMENTATION: &str = "Documentation:";
-/// The commands that read no input, to which `--max-memory` means nothing.
+/// The commands that read no input, so that `--max-memory` is irrelevant to them.
 const WITHOUT_INPUT: [&str; 6] = ["serve", "list", "schema", "dashboard", "completions", "man"];
 
-/// The program with all of its help.
+/// Adds the help layout, examples and exit codes to `program` and its subcommands.
 pub fn add(mut program: Command) -> Command {
     for page in GROUPS.iter().flat_map(|(_, pages)| *pages) {
-        program = program.mut_subcommands(|it| if it.get_name() == page.name { add_page(it, page) } else { it });
+        program = program.mut_subcommands(|command| if command.get_name() == page.name { add_page(command, page) } else { command });
     }
     let limit = program.get_arguments().find(|arg| arg.get_id() == "max_memory").cloned();
     let hidden_limit = |command: &Command| WITHOUT_INPUT.contains(&command.get_name()).then(|| limit.clone()).flatten();
@@ -36,8 +35,8 @@ pub fn add(mut program: Command) -> Command {
 
 fn add_page(command: Command, page: &Page) -> Command {
     let details = command.get_after_help().map(|details| format!("{details}\n\n")).unwrap_or_default();
-    let usual = [(0, "success"), (1, "invalid input"), (2, "invalid command line")];
-    let codes: BTreeMap<_, _> = usual.iter().chain(page.exit_codes).copied().collect();
+    let default_codes = [(0, "success"), (1, "invalid input"), (2, "invalid command line")];
+    let codes: BTreeMap<_, _> = default_codes.iter().chain(page.exit_codes).copied().collect();
     let codes: String = codes.iter().map(|(code, meaning)| format!("  {code:<3} {meaning}\n")).collect();
     let chapter = documentation(page.chapter, option_env!("SWITCHYARD_SITE"));
     command
@@ -46,15 +45,15 @@ fn add_page(command: Command, page: &Page) -> Command {
         .after_help(format!("{details}{}\n{codes}\n{chapter}", heading("Exit codes")))
 }
 
-/// clap has one list of subcommands, so each group is laid out as the list of a command of its own.
+/// Renders the subcommands under their group headings. clap supports only one list of subcommands, so each group is rendered through a dummy command.
 fn groups(program: &Command) -> String {
     let summary = |page: &Page| {
         let about = program.find_subcommand(page.name)?.get_about()?;
         Some(Command::new(page.name).about(about.clone()))
     };
-    let group = |(place, (title, pages)): (usize, &(&str, &[Page]))| {
+    let group = |(index, (title, pages)): (usize, &(&str, &[Page]))| {
         let list = Command::new("").subcommands(pages.iter().filter_map(summary)).max_term_width(WIDTH);
-        let mut list = list.disable_help_subcommand(place + 1 < GROUPS.len()).help_template("{subcommands}");
+        let mut list = list.disable_help_subcommand(index + 1 < GROUPS.len()).help_template("{subcommands}");
         format!("{}\n{}\n", heading(title), list.render_help().ansi())
     };
     GROUPS.iter().enumerate().map(group).collect()
@@ -69,7 +68,7 @@ fn examples(calls: &[&str]) -> String {
     calls.iter().fold(heading("Examples"), |text, call| format!("{text}\n  switchyard {call}"))
 }
 
-/// `site` is the address of a hosted site, if the build has one.
+/// Returns the help line that points to `chapter` of the manual. `site` is the URL of the hosted site, if one was set at build time.
 fn documentation(chapter: &str, site: Option<&str>) -> String {
     match site.filter(|site| !site.is_empty()) {
         Some(site) => format!("{DOCUMENTATION} {}/{chapter}.html", site.trim_end_matches('/')),
@@ -87,10 +86,10 @@ mod tests {
         GROUPS.iter().flat_map(|(_, pages)| *pages)
     }
 
-    /// The short and the long help of a command, and of all below it.
+    /// Returns the short and long help of `command` and of all its subcommands.
     fn all_help(command: &mut Command) -> String {
-        let own = format!("{}{}", command.render_help(), command.render_long_help());
-        own + &command.get_subcommands_mut().map(all_help).collect::<String>()
+        let help = format!("{}{}", command.render_help(), command.render_long_help());
+        help + &command.get_subcommands_mut().map(all_help).collect::<String>()
     }
 
     #[test]
@@ -98,9 +97,9 @@ mod tests {
         let mut program = command();
         program.build();
         let help = all_help(&mut program);
-        let wide: Vec<_> = help.lines().filter(|line| line.chars().count() > 80).collect();
-        assert!(wide.is_empty(), "{wide:#?}");
-        assert!(help.contains("--at-least"), "{wide:#?}");
+        let long_lines: Vec<_> = help.lines().filter(|line| line.chars().count() > 80).collect();
+        assert!(long_lines.is_empty(), "{long_lines:#?}");
+        assert!(help.contains("--at-least"), "{long_lines:#?}");
     }
 
     #[test]
@@ -111,29 +110,29 @@ mod tests {
             let help = command.render_help().to_string();
             let name = command.get_name();
             assert!(overview.contains(&format!("\n  {name}  ")), "{name} is not in GROUPS");
-            let places = ["Examples:", "Options:", "Exit codes:", DOCUMENTATION].map(|part| help.find(part));
-            assert!(places[0].is_some(), "{help}");
-            assert!(places.is_sorted(), "{help}");
+            let offsets = ["Examples:", "Options:", "Exit codes:", DOCUMENTATION].map(|part| help.find(part));
+            assert!(offsets[0].is_some(), "{help}");
+            assert!(offsets.is_sorted(), "{help}");
         }
     }
 
     #[test]
-    fn every_example_is_a_call_that_fits_a_line() {
+    fn every_example_parses_and_fits_on_one_line() {
         for example in pages().flat_map(|page| page.examples).chain(pages::FIRST_STEPS) {
-            // A quoted text is one word, and a script is read with the arguments.
+            // Treat a quoted text as one argument. A script's path must exist, because parsing the arguments reads the file.
             let call = example
                 .split(" > ")
                 .next()
                 .unwrap()
                 .replace("sjf.rhai", "../core/policies/src/script/examples/queue-sjf.rhai");
-            let words = call.split('\'').enumerate().flat_map(|(place, part)| match place % 2 {
+            let args = call.split('\'').enumerate().flat_map(|(index, part)| match index % 2 {
                 0 => part.split_whitespace().collect(),
                 _ => vec![part],
             });
             switchyard::script::install();
-            let error = command().try_get_matches_from(["switchyard"].into_iter().chain(words)).err();
-            let is_known = cfg!(unix) || !example.starts_with("test ");
-            assert!(error.as_ref().is_none_or(|it| !it.use_stderr() || !is_known), "{example}: {}", error.unwrap());
+            let error = command().try_get_matches_from(["switchyard"].into_iter().chain(args)).err();
+            let is_supported = cfg!(unix) || !example.starts_with("test ");
+            assert!(error.as_ref().is_none_or(|error| !error.use_stderr() || !is_supported), "{example}: {}", error.unwrap());
             assert!(format!("  switchyard {example}").len() <= WIDTH, "{example}");
         }
     }
@@ -146,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn only_a_build_with_a_site_names_an_address() {
+    fn documentation_line_has_a_url_only_if_a_site_is_configured() {
         let lines = [None, Some(""), Some("https://example.org/s/")].map(|site| documentation("manual/en/hunt", site));
         let plain = "Documentation: manual/en/hunt.html on the site";
         assert_eq!(lines, [plain, plain, "Documentation: https://example.org/s/manual/en/hunt.html"]);

@@ -1,4 +1,4 @@
-//! `switchyard homework`: sheets and worked answers from a table of jobs, as HTML to print or as JSON.
+//! `switchyard homework`: generates exercise sheets and worked answers from a table of jobs, as printable HTML or as JSON.
 
 use super::{input, output};
 use anyhow::{Error, Result};
@@ -98,22 +98,22 @@ impl From<LanguageFlag> for Lang {
 }
 
 pub fn homework(options: &Options) -> Result<ExitCode> {
-    let mut asked = HomeworkOptions::default();
-    asked.table = options.columns.jobs(&options.file)?;
-    asked.students = options.students.as_deref().map(input::students).transpose()?.unwrap_or_default();
-    asked.policies = options.policy.clone();
-    asked.title = options.title.clone().unwrap_or_default();
-    asked.quantum = options.quantum;
-    asked.preempted_first = options.preempted_first;
-    asked.larger_first = options.larger_first;
-    asked.lang = options.lang.into();
-    asked.context_switch = options.context_switch;
-    asked.levels = options.levels.clone();
-    asked.next_burst = options.next_burst;
-    asked.preempted_to_back = options.preempted_to_back;
-    asked.sheets = options.sheets;
-    asked.seed = options.seed;
-    let homework = Homework::new(&asked).map_err(Error::msg)?;
+    let mut settings = HomeworkOptions::default();
+    settings.table = options.columns.jobs(&options.file)?;
+    settings.students = options.students.as_deref().map(input::students).transpose()?.unwrap_or_default();
+    settings.policies = options.policy.clone();
+    settings.title = options.title.clone().unwrap_or_default();
+    settings.quantum = options.quantum;
+    settings.preempted_first = options.preempted_first;
+    settings.larger_first = options.larger_first;
+    settings.lang = options.lang.into();
+    settings.context_switch = options.context_switch;
+    settings.levels = options.levels.clone();
+    settings.next_burst = options.next_burst;
+    settings.preempted_to_back = options.preempted_to_back;
+    settings.sheets = options.sheets;
+    settings.seed = options.seed;
+    let homework = Homework::new(&settings).map_err(Error::msg)?;
     homework.notes().iter().for_each(output::note);
     for option in homework.unused_options() {
         output::note(format_args!(

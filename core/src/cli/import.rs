@@ -1,4 +1,4 @@
-//! `switchyard import`: writes the scenario that `run` makes of a file in another format.
+//! `switchyard import`: converts a file in another format and writes the scenario that `switchyard run` would use for it.
 
 use super::{input, notes, output};
 use anyhow::Result;
@@ -30,28 +30,28 @@ pub fn import(options: &Options) -> Result<ExitCode> {
     let Contents { config, ignored } = match (format, &files[..]) {
         (Some(_), [file]) if !Path::new(file).is_dir() => options.columns.import(format, file)?,
         _ => {
-            options.columns.scenario_of_all(&files, &[]).map(|it| Contents { config: it.config, ignored: it.notes })?
+            options.columns.scenario_of_all(&files, &[]).map(|loaded| Contents { config: loaded.config, ignored: loaded.notes })?
         }
     };
     notes::report_run_notes(&ignored, config.notes());
     let yaml = config.to_yaml();
     if yaml.len() > TEXT_LIMIT {
-        let has = yaml.len().div_ceil(1_000_000);
-        let takes = TEXT_LIMIT / 1_000_000;
-        output::note(format_args!("the scenario has {has} MB, and the playground reads up to {takes} MB"));
+        let size_mb = yaml.len().div_ceil(1_000_000);
+        let limit_mb = TEXT_LIMIT / 1_000_000;
+        output::note(format_args!("the scenario has {size_mb} MB, and the playground reads up to {limit_mb} MB"));
     }
     output::write(options.output.as_deref(), &yaml)?;
     Ok(ExitCode::SUCCESS)
 }
 
-/// The format, if the first word is one, and the files. A first word that is neither ends the program with a usage error.
-fn split_format(mut words: Vec<String>) -> (Option<Format>, Vec<String>) {
-    let foreign = FORMATS.iter().map(|&(name, format, _)| (name, format)).filter(|it| it.1 != Format::Scenario);
-    let (names, formats): (Vec<_>, Vec<_>) = foreign.chain([("dependencies", Format::Dependencies)]).unzip();
-    let first = words[0].as_str();
+/// Splits `arguments` into an optional leading format name and the files. Exits with a usage error if the first argument is neither a format nor a file.
+fn split_format(mut arguments: Vec<String>) -> (Option<Format>, Vec<String>) {
+    let importable = FORMATS.iter().map(|&(name, format, _)| (name, format)).filter(|entry| entry.1 != Format::Scenario);
+    let (names, formats): (Vec<_>, Vec<_>) = importable.chain([("dependencies", Format::Dependencies)]).unzip();
+    let first = arguments[0].as_str();
     let message = match names.iter().position(|name| *name == first) {
-        Some(place) if words.len() > 1 => return (Some(formats[place]), words.split_off(1)),
-        _ if first == "-" || Path::new(first).exists() => return (None, words),
+        Some(index) if arguments.len() > 1 => return (Some(formats[index]), arguments.split_off(1)),
+        _ if first == "-" || Path::new(first).exists() => return (None, arguments),
         Some(_) => format!("expected a file after {first}"),
         None => format!("{first:?} is no file, and none of the formats {}{}", names.join(", "), hint(first, &names)),
     };

@@ -32,17 +32,17 @@ use switchyard::scenario::{RunConfig, TEXT_LIMIT};
 use switchyard_office::TableContent;
 use table::TableFile;
 
-/// What errors call a file.
+/// Returns the name of `file` for error messages: "standard input" for `-`, and otherwise the path.
 pub fn display_name(file: &str) -> String {
     if file == "-" { "standard input".to_owned() } else { file.to_owned() }
 }
 
-/// Opens a history, a trace or another file of the laboratory. A workbook is replaced by its sheet with a history.
+/// Opens a history, a trace or an experiment. For an xlsx workbook, opens the sheet that holds a history.
 pub fn open(file: &str) -> Result<Incoming<'static>> {
     Ok(TableFile::open(file, TableContent::History)?.into_incoming())
 }
 
-/// Opens a file or standard input, whatever it holds.
+/// Opens a file or standard input without checking its content.
 fn open_any(file: &str) -> Result<Incoming<'static>> {
     if file == "-" {
         return Incoming::new(stdin()).context("standard input");
@@ -55,21 +55,21 @@ fn open_any(file: &str) -> Result<Incoming<'static>> {
     Incoming::new(BufReader::new(opened)).with_context(|| format!("{file} cannot be read"))
 }
 
-/// All bytes of a text, which is not too long.
+/// Reads `incoming` to the end. Returns an error if it exceeds `TEXT_LIMIT` bytes.
 fn read_all(file: &str, incoming: Incoming) -> Result<Vec<u8>> {
-    // One byte more than is taken: enough to see that it is too much.
+    // Read one byte beyond the limit to detect an input that is too long.
     let bytes = incoming.bytes(TEXT_LIMIT + 1).with_context(|| format!("{} cannot be read", display_name(file)))?;
     if bytes.len() > TEXT_LIMIT {
-        let most = TEXT_LIMIT / 1_000_000;
-        // The length of a stream, and of what a file unpacks to, is unknown.
+        let limit_mb = TEXT_LIMIT / 1_000_000;
+        // The full length is unknown for a stream and for a compressed file.
         let length = fs::metadata(file).map(|file| file.len()).ok().filter(|length| *length > TEXT_LIMIT as u64);
-        let size = length.map_or_else(|| format!("more than {most}"), |length| length.div_ceil(1_000_000).to_string());
-        bail!("{} has {size} MB: expected at most {most} MB", display_name(file));
+        let size = length.map_or_else(|| format!("more than {limit_mb}"), |length| length.div_ceil(1_000_000).to_string());
+        bail!("{} has {size} MB: expected at most {limit_mb} MB", display_name(file));
     }
     Ok(bytes)
 }
 
-/// All bytes of a file or of standard input, as far as anything here would take them.
+/// Reads all bytes of a file or of standard input. Returns an error if they exceed `TEXT_LIMIT` or are in a recognised but unsupported format.
 pub fn bytes(file: &str) -> Result<Vec<u8>> {
     let incoming = open_any(file)?;
     ForeignFile::refuse(incoming.head()).with_context(|| display_name(file))?;
@@ -81,7 +81,7 @@ pub fn students(file: &str) -> Result<String> {
     TableFile::open(file, TableContent::Students)?.into_text()
 }
 
-/// What a file of another format becomes.
+/// Converts `file` from `format` into a scenario.
 fn import(format: Format, file: &str) -> Result<Contents> {
     if matches!(format, Format::Csv | Format::Swf) {
         let map = ColumnMap::default();
@@ -91,23 +91,23 @@ fn import(format: Format, file: &str) -> Result<Contents> {
     imported.map(Contents::from).with_context(|| display_name(file))
 }
 
-/// A file that `file` names, by its path from there; nothing for standard input.
+/// Reads `path` relative to the directory of `file`. Returns `None` if `file` is standard input or reading fails.
 pub fn read_relative(file: &str, path: &str) -> Option<Vec<u8>> {
     let folder = Path::new(file).parent().filter(|_| file != "-")?;
     bytes(folder.join(path).to_str()?).ok()
 }
 
-/// The text of a file or of standard input.
+/// Reads a file or standard input as UTF-8 text.
 pub fn text(file: &str) -> Result<String> {
     String::from_utf8(bytes(file)?).with_context(|| format!("{} is not a text in UTF-8", display_name(file)))
 }
 
-/// The same in any encoding that spreadsheets save text in.
+/// Reads a file or standard input as text in any encoding that spreadsheet programs use.
 pub fn decoded_text(file: &str) -> Result<String> {
     Ok(import::text(&bytes(file)?).with_context(|| display_name(file))?.into_owned())
 }
 
-/// What of a scenario is replaced before it runs.
+/// The flags that override parts of a scenario before it runs.
 #[derive(Args)]
 pub struct Overrides {
     /// The random seed [default: the scenario's]
@@ -141,14 +141,14 @@ fn parse_assignment(text: &str) -> Result<Assignment, String> {
 }
 
 impl Overrides {
-    /// Paths and values.
+    /// Returns all overrides as pairs of a field path and a value.
     pub fn pairs(&self) -> Vec<(&str, &str)> {
-        let sets =
+        let overrides =
             self.sets.iter().map(|set| (&*set.path, &**set.file.as_ref().map_or(&set.value, |file| &file.policy)));
-        self.scripts.iter().flat_map(ScriptFile::pairs).chain(sets).chain(self.run_pairs()).collect()
+        self.scripts.iter().flat_map(ScriptFile::pairs).chain(overrides).chain(self.run_pairs()).collect()
     }
 
-    /// The same for a reader: a script file by its name.
+    /// Returns the overrides for display: like [`Self::pairs`], but with a script's file name instead of its source.
     pub fn shown_pairs(&self) -> Vec<(&str, &str)> {
         let scripts = self
             .scripts
@@ -163,27 +163,28 @@ impl Overrides {
     }
 }
 
-/// A scenario to run, and what its source says of the run.
+/// A scenario to run, with the additional information from its file or link.
 pub struct LoadedScenario {
     pub config: RunConfig,
-    /// What of the file is not in the scenario.
+    /// Notes for the user, mainly about parts of the input that the scenario omits.
     pub notes: Vec<String>,
-    /// When it was shared in a link with the fingerprint that the run had.
+    /// The shared run to compare against, if the source is a link with a fingerprint and nothing is overridden.
     pub shared_run: Option<SharedRun>,
-    /// The lanes that raced, when it was shared as a race.
+    /// The settings to compare, if the source is a link to a race (a side-by-side comparison).
     pub lanes: Vec<race::Setting>,
 }
 
 /// A run that was shared in a link.
 pub struct SharedRun {
-    /// The moment, and the fingerprint that the run had there.
+    /// The simulated time at which the run was shared.
     pub at: Time,
+    /// The hash of the shared run at the time `at`.
     pub fingerprint: u64,
     pub link: RunLink,
 }
 
 impl LoadedScenario {
-    fn of(config: RunConfig) -> Self {
+    /*>>new*/ fn of(config: RunConfig) -> Self {
         Self { config, notes: Vec::new(), shared_run: None, lanes: Vec::new() }
     }
 
@@ -192,22 +193,21 @@ impl LoadedScenario {
         Self::of(config)
     }
 
-    fn imported(imported: impl Into<Contents>, sets: &[(&str, &str)]) -> Result<Self> {
+    fn imported(imported: impl Into<Contents>, overrides: &[(&str, &str)]) -> Result<Self> {
         let Contents { config, ignored } = imported.into();
-        Ok(Self { notes: ignored, ..Self::of(with_overrides(config, sets)?) })
+        Ok(Self { notes: ignored, ..Self::of(with_overrides(config, overrides)?) })
     }
 }
 
-/// The scenario of a link, of standard input (`-`), of a file with a link or of any known format, of a folder, or of those
-/// built in.
-fn scenario(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
+/// Loads a scenario from a link, standard input (`-`), a file (holding a link or any supported format), a folder, or the name of a built-in scenario.
+fn scenario(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> {
     if link::is_link(source) || source.starts_with('#') {
-        return load_link(source, sets);
+        return load_link(source, overrides);
     }
     let builtin = builtin::SCENARIOS.iter().find(|(key, _)| *key == source);
-    // Keys such as `playground` are common names of folders, which are still reached as `./playground`.
+    // A built-in scenario takes precedence over a folder, because names such as `playground` are common for folders. The folder can still be passed as `./playground`.
     if let Some((_, text)) = builtin.filter(|_| !Path::new(source).exists() || multi_file::is_folder(source)) {
-        return Ok(LoadedScenario::of(RunConfig::parse_with(text, sets).with_context(|| source.to_owned())?));
+        return Ok(LoadedScenario::of(RunConfig::parse_with(text, overrides).with_context(|| source.to_owned())?));
     }
     if source != "-" && !Path::new(source).exists() {
         let keys: Vec<_> = builtin::SCENARIOS.iter().map(|(key, _)| *key).collect();
@@ -215,74 +215,74 @@ fn scenario(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
         bail!("there is no file {source:?}, and no built-in scenario of that name{hint}: see switchyard list scenario");
     }
     if multi_file::is_folder(source) {
-        return folder(source, sets);
+        return folder(source, overrides);
     }
-    file(source, sets)
+    file(source, overrides)
 }
 
-fn file(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
+/*>>load_file*/ fn file(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> {
     let map = ColumnMap::default();
     let opened = TableFile::open(source, TableContent::Tasks(&map))?;
     // The notes of a stored scenario may quote the header of a table, so its content must not decide on its format.
-    let is_written = opened.incoming.is_written_scenario();
-    let called = if is_written && source == "-" { ".yaml" } else { source };
+    let is_saved_scenario = opened.incoming.is_written_scenario();
+    let name_for_detection = if is_saved_scenario && source == "-" { ".yaml" } else { source };
     let format = opened.is_workbook.then_some(Format::Csv);
-    let bytes = match opened.incoming.log(format, called) {
-        Some(format) => return LoadedScenario::imported(opened.import_rows(format, &map)?, sets),
-        None if is_written => bounds::load_scenario(opened.incoming).with_context(|| display_name(source))?,
+    let bytes = match opened.incoming.log(format, name_for_detection) {
+        Some(format) => return LoadedScenario::imported(opened.import_rows(format, &map)?, overrides),
+        None if is_saved_scenario => bounds::load_scenario(opened.incoming).with_context(|| display_name(source))?,
         None => read_all(source, opened.incoming)?,
     };
     if bytes.len() > TEXT_LIMIT {
         return Ok(LoadedScenario::parsed(
-            import::open_long_config(&bytes, sets).with_context(|| display_name(source))?,
+            import::open_long_config(&bytes, overrides).with_context(|| display_name(source))?,
         ));
     }
     let text = import::text(&bytes).with_context(|| display_name(source))?;
     if link::is_link(text.trim()) {
-        // A run that was saved as a file.
-        return load_link(text.trim(), sets).with_context(|| display_name(source));
+        // The file holds the link of a saved run.
+        return load_link(text.trim(), overrides).with_context(|| display_name(source));
     }
-    if import::format_of(called, &text) == Some(Format::Scenario) {
-        // Read with the overrides, so that errors in it keep their lines.
-        return Ok(LoadedScenario::parsed(RunConfig::parse_with(&text, sets).with_context(|| display_name(source))?));
+    if import::format_of(name_for_detection, &text) == Some(Format::Scenario) {
+        // Apply the overrides while parsing, so that errors keep their line numbers.
+        return Ok(LoadedScenario::parsed(RunConfig::parse_with(&text, overrides).with_context(|| display_name(source))?));
     }
     let imported = import::open_beside(None, source, &bytes, &|path| read_relative(source, path))
         .with_context(|| display_name(source))?;
-    LoadedScenario::imported(imported, sets)
+    LoadedScenario::imported(imported, overrides)
 }
 
-fn folder(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
+/*>>load_folder*/ fn folder(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> {
     let Some(file) = multi_file::main_file(source)? else {
-        return LoadedScenario::imported(multi_file::import(&[source.to_owned()])?, sets);
+        return LoadedScenario::imported(multi_file::import(&[source.to_owned()])?, overrides);
     };
-    let mut found = scenario(&file, sets)?;
-    found.notes.insert(0, format!("running {file} from the folder"));
-    Ok(found)
+    let mut loaded = scenario(&file, overrides)?;
+    loaded.notes.insert(0, format!("running {file} from the folder"));
+    Ok(loaded)
 }
 
-/// The run of a link, its inputs written into the script.
-fn load_link(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
-    let whole = RunLink::decode(source)?;
-    let link = &whole.link;
-    let shared_run = link.fingerprint.filter(|_| sets.is_empty()).map(|fingerprint| SharedRun {
+/// Loads the run that a link encodes, with the user's recorded inputs added to the scenario's script.
+fn load_link(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> {
+    let run_link = RunLink::decode(source)?;
+    let link = &run_link.link;
+    let shared_run = link.fingerprint.filter(|_| overrides.is_empty()).map(|fingerprint| SharedRun {
         at: link.at,
         fingerprint,
-        link: whole.clone(),
+        link: run_link.clone(),
     });
-    let mine = env!("CARGO_PKG_VERSION");
-    let notes = if link.engine == mine {
+    let current_version = env!("CARGO_PKG_VERSION");
+    let notes = if link.engine == current_version {
         Vec::new()
     } else {
-        vec![format!("the link was made by version {}, this is {mine}", switchyard::hint::short(&link.engine))]
+        vec![format!("the link was made by version {}, this is {current_version}", switchyard::hint::short(&link.engine))]
     };
     Ok(LoadedScenario {
-        config: with_overrides(whole.to_config(), sets)?,
+        config: with_overrides(run_link.to_config(), overrides)?,
         notes,
         shared_run,
         lanes: race::of_link(&link.lanes, &link.lane_sets),
     })
 }
 
-fn with_overrides(config: RunConfig, sets: &[(&str, &str)]) -> Result<RunConfig> {
-    if sets.is_empty() { Ok(config) } else { Ok(config.changed(sets)?) }
+fn with_overrides(config: RunConfig, overrides: &[(&str, &str)]) -> Result<RunConfig> {
+    if overrides.is_empty() { Ok(config) } else { Ok(config.changed(overrides)?) }
 }

@@ -1,4 +1,4 @@
-//! `--json` and `--format json` are synonyms. A command declares either, and gets the other here.
+//! Makes `--json` and `--format json` synonyms. A command declares one of them, and this module adds the other.
 
 use clap::{Arg, ArgAction, Command};
 
@@ -23,8 +23,8 @@ pub fn add_json_alias(command: Command) -> Command {
     }
 }
 
-/// Adds an argument that excludes `declared`, and stands beside it among the options without a heading.
-fn add_beside(command: Command, declared: &Arg, alias: Arg) -> Command {
+/// Adds `alias` as an argument that conflicts with `declared`. The help lists it next to `declared`, under the default heading.
+/*>>add_alias*/ fn add_beside(command: Command, declared: &Arg, alias: Arg) -> Command {
     let alias = alias.display_order(declared.get_display_order()).global(declared.is_global_set());
     command.next_help_heading(None).arg(alias.conflicts_with(declared.get_id()))
 }

@@ -1,4 +1,4 @@
-//! The laboratory's commands: `hunt`, `explore`, `futures` and `draw`, and `run` of an experiment.
+//! The commands for experiments on distributed protocols (the "laboratory"): `hunt`, `explore`, `futures`, `draw`, and `run` when its input is an experiment.
 
 mod draw;
 mod explore;
@@ -9,6 +9,9 @@ pub use draw::{Draw, report_experiment};
 pub use explore::Explore;
 pub use futures::Futures;
 pub use hunt::Hunt;
+
+/// The maximum number of threads that a search uses.
+const THREADS_MAX: usize = 64;
 
 use super::input::{self, Overrides};
 use super::{memory, output};
@@ -21,7 +24,7 @@ use std::path::Path;
 use switchyard::lab::{LabInput, builtins};
 use switchyard::{builtin, hint, import, link};
 
-/// What a command is about.
+/// The input of a laboratory command, with its overrides.
 #[derive(Args)]
 struct Source {
     /// A file, `-` for standard input, a link, or a name from `switchyard list experiment` or `list scenario`
@@ -41,10 +44,10 @@ impl Source {
     }
 }
 
-/// An argument of [`Source`] in the help of a command that takes no scenario of the scheduler.
-fn without_scenarios(arg: Arg, subject: &'static str) -> Arg {
+/// Adapts the help of an argument of [`Source`] for a command that does not accept scheduler scenarios.
+fn without_scenarios(arg: Arg, subject_help: &'static str) -> Arg {
     match arg.get_id().as_str() {
-        "subject" => arg.help(subject),
+        "subject" => arg.help(subject_help),
         "sets" => arg.help("Override a field of the experiment. Repeatable"),
         "seed" => arg.help("The random seed [default: the experiment's]"),
         "until" => {
@@ -59,7 +62,7 @@ fn is_file(source: &str) -> bool {
     source == "-" || Path::new(source).exists()
 }
 
-/// All bytes of a history or a trace.
+/// Reads all bytes of a recorded history or trace.
 pub fn read_recording(source: &str) -> Result<Vec<u8>> {
     const BYTES_MAX: usize = 256_000_000;
     let name = || input::display_name(source);
@@ -68,37 +71,37 @@ pub fn read_recording(source: &str) -> Result<Vec<u8>> {
     Ok(bytes)
 }
 
-/// A file goes before a built-in of the same name.
-pub fn open(source: &str, sets: &[(&str, &str)]) -> Result<LabInput> {
+/// Opens a file, a link or a built-in input, and applies `overrides`. A file takes precedence over a built-in of the same name.
+pub fn open(source: &str, overrides: &[(&str, &str)]) -> Result<LabInput> {
     if is_file(source) {
         let bytes = read_recording(source)?;
-        // The text of an event may have any character. An escape is a terminal's colour, and would pass for part of a value.
+        // Fall back to raw UTF-8, because an event's text may contain any character. ESC is still rejected: it starts a terminal colour code, which would be mistaken for part of a value.
         let raw = || str::from_utf8(&bytes).ok().filter(|text| !text.contains(['\0', '\x1b'])).map(Cow::Borrowed);
         let text = import::decode_text(&bytes)
             .or_else(|error| raw().ok_or(error))
             .with_context(|| input::display_name(source))?;
-        return open_text(&text, sets).with_context(|| input::display_name(source));
+        return open_text(&text, overrides).with_context(|| input::display_name(source));
     }
-    let names: Vec<_> = builtins().map(|it| it.name).chain(builtin::SCENARIOS.iter().map(|(key, _)| *key)).collect();
+    let names: Vec<_> = builtins().map(|experiment| experiment.name).chain(builtin::SCENARIOS.iter().map(|(key, _)| *key)).collect();
     if !names.contains(&source) && !link::is_link(source) && !LabInput::is_experiment(source) {
         let hint = hint::hint(source, &names);
         bail!("there is no file {source:?}, and no built-in of that name{hint}: see switchyard list experiment");
     }
-    open_text(source, sets)
+    open_text(source, overrides)
 }
 
-fn open_text(text: &str, sets: &[(&str, &str)]) -> Result<LabInput> {
-    let sets_policy = sets.iter().any(|(path, _)| path.starts_with("policies."));
+fn open_text(text: &str, overrides: &[(&str, &str)]) -> Result<LabInput> {
+    let sets_policy = overrides.iter().any(|(path, _)| path.starts_with("policies."));
     ensure!(
         !sets_policy || !LabInput::is_experiment(text),
         "an experiment has no policies to replace: --script and --set queue=... are for scenarios of the scheduler"
     );
-    LabInput::open_with(text, sets).map_err(Error::msg)
+    LabInput::open_with(text, overrides).map_err(Error::msg)
 }
 
-/// True for what `run` leaves to the laboratory.
+/// Returns whether `source` is an experiment, which `switchyard run` delegates to this module.
 pub fn is_experiment(source: &str) -> bool {
-    /// Longer files are logs.
+    /// The maximum size of an experiment file. Longer files are assumed to be logs.
     const BYTES_MAX: u64 = 1_000_000;
     if !is_file(source) {
         return LabInput::is_experiment(source);
@@ -111,16 +114,16 @@ pub fn is_experiment(source: &str) -> bool {
     import::text(&bytes).is_ok_and(|text| LabInput::is_experiment(&text))
 }
 
-fn threads(asked: Option<NonZero<usize>>) -> usize {
-    let threads = asked.map_or_else(super::cores, NonZero::get).min(64);
+fn threads(requested: Option<NonZero<usize>>) -> usize {
+    let threads = requested.map_or_else(super::cores, NonZero::get).min(THREADS_MAX);
     memory::allow_threads(threads);
     threads
 }
 
-/// `data` as JSON, or `lines` without the control characters that a terminal would obey.
+/// Returns `data` as JSON if `as_json` is set, and otherwise `lines`, with spaces in place of control characters that a terminal would interpret.
 fn format_output(as_json: bool, data: &impl Serialize, lines: impl FnOnce() -> Vec<String>) -> Result<String> {
-    let plain = |line: String| line.replace(|letter: char| letter.is_control(), " ") + "\n";
-    Ok(if as_json { output::json(data)? + "\n" } else { lines().into_iter().map(plain).collect() })
+    let sanitise = |line: String| line.replace(|ch: char| ch.is_control(), " ") + "\n";
+    Ok(if as_json { output::json(data)? + "\n" } else { lines().into_iter().map(sanitise).collect() })
 }
 
 fn print(as_json: bool, data: &impl Serialize, lines: impl FnOnce() -> Vec<String>) -> Result<()> {
@@ -131,13 +134,13 @@ fn save(file: Option<&Path>, text: &str) -> Result<()> {
     file.map_or(Ok(()), |_| output::write(file, text))
 }
 
-/// The condition that was given, or the subject's first one. That depends on the subject, so a note names it.
-fn condition(given: Option<&str>, subject: &LabInput) -> String {
-    if let Some(given) = given {
-        return given.to_owned();
+/// Returns the `requested` condition, or by default the first condition of `subject`. The default varies with the subject, so it is printed in a note.
+fn condition(requested: Option<&str>, subject: &LabInput) -> String {
+    if let Some(requested) = requested {
+        return requested.to_owned();
     }
-    let known: Vec<_> = subject.about().conditions.into_iter().map(|condition| condition.en).collect();
-    let Some((first, others)) = known.split_first() else { return String::new() };
+    let conditions: Vec<_> = subject.about().conditions.into_iter().map(|condition| condition.en).collect();
+    let Some((first, others)) = conditions.split_first() else { return String::new() };
     let other = others.iter().find(|other| *other != first).map(|other| format!("; or give one, such as '{other}'"));
     output::note(format_args!("looking for '{first}', the default condition here{}", other.unwrap_or_default()));
     first.clone()

@@ -26,7 +26,7 @@ use switchyard::retry::Retry;
 use switchyard::script::{self, Role};
 use switchyard::standby::Standby;
 
-/// The longest list of scenarios whose text has their summaries.
+/// The maximum number of scenarios for which the text output includes summaries.
 const SUMMARIES_MAX: usize = 10;
 
 #[derive(Args)]
@@ -87,14 +87,14 @@ enum Listing {
     Figure,
 }
 
-/// One line of a list, with lines below it.
+/// An entry of a listing: one line, followed by optional detail lines.
 struct Item {
-    /// The heading that it stands under, if the list has any.
+    /// The heading under which the entry is listed, or an empty string if the listing has no groups.
     group: &'static str,
     key: String,
     description: String,
     detail_lines: Vec<String>,
-    /// Null for a line that only the text has.
+    /// The entry in the JSON output, or `Value::Null` if it appears only in the text output.
     json: Value,
 }
 
@@ -118,7 +118,7 @@ pub fn list(options: &Options) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Groups stand in the order of their first items.
+/// Formats `items` as text. Groups appear in the order of their first items.
 fn text(mut items: Vec<Item>) -> String {
     let groups: Vec<_> = items.iter().map(|item| item.group).collect();
     items.sort_by_key(|item| groups.iter().position(|group| *group == item.group));
@@ -140,13 +140,13 @@ fn text(mut items: Vec<Item>) -> String {
 impl Item {
     fn mentions(&self, word: &str) -> bool {
         let texts =
-            [self.group, &self.key, &self.description].into_iter().chain(self.detail_lines.iter().map(|it| &**it));
+            [self.group, &self.key, &self.description].into_iter().chain(self.detail_lines.iter().map(|line| &**line));
         texts.map(str::to_lowercase).any(|text| text.contains(&word.to_lowercase()))
     }
 }
 
-fn items(what: Listing) -> Vec<Item> {
-    match what {
+fn items(listing: Listing) -> Vec<Item> {
+    match listing {
         Listing::Queue => policies::<Queue>(),
         Listing::Balance => policies::<Balance>(),
         Listing::Place => policies::<Place>(),
@@ -159,21 +159,21 @@ fn items(what: Listing) -> Vec<Item> {
         Listing::Heal => policies::<Heal>(),
         Listing::Standby => policies::<Standby>(),
         Listing::Scenario => scenarios(),
-        Listing::Experiment => lab::builtins().map(|it| plain(it.name, &it.title().en)).collect(),
+        Listing::Experiment => lab::builtins().map(|experiment| plain(experiment.name, &experiment.title().en)).collect(),
         Listing::Exercise => exercises(),
         Listing::Format => formats(),
         Listing::Metric => METRICS.iter().map(metric).collect(),
-        Listing::Figure => METRICS.iter().filter(|it| !it.key.contains(char::is_uppercase)).map(metric).collect(),
+        Listing::Figure => METRICS.iter().filter(|definition| !definition.key.contains(char::is_uppercase)).map(metric).collect(),
     }
 }
 
-fn plain(key: &str, about: &str) -> Item {
+/*>>simple_item*/ fn plain(key: &str, description: &str) -> Item {
     Item {
         group: "",
         key: key.to_owned(),
-        description: about.to_owned(),
+        description: description.to_owned(),
         detail_lines: Vec::new(),
-        json: json!({"key": key, "summary": about}),
+        json: json!({"key": key, "summary": description}),
     }
 }
 
@@ -192,8 +192,8 @@ fn policies<F: Family>() -> Vec<Item> {
         }),
     };
     let scripted = Role::of_key(F::NAME).map(|role| {
-        let about = format!("Your own policy in Rhai: --script {}=FILE.rhai. See manual/en/scripts.html.", role.key());
-        Item { json: Value::Null, ..plain(script::KEY, &about) }
+        let description = format!("Your own policy in Rhai: --script {}=FILE.rhai. See manual/en/scripts.html.", role.key());
+        Item { json: Value::Null, ..plain(script::KEY, &description) }
     });
     F::TABLE.iter().map(item).chain(scripted).collect()
 }
@@ -220,32 +220,32 @@ fn scenarios() -> Vec<Item> {
     builtin::SCENARIOS.iter().map(item).collect()
 }
 
-/// By what a student hands in.
+/// Returns the built-in exercises, grouped by the kind of submission.
 fn exercises() -> Vec<Item> {
     let item = |group, key: &str, title: &str| Item {
         group,
         json: json!({"key": key, "title": title, "submission": group}),
         ..plain(key, title)
     };
-    let titled = |group, (key, text): &(&str, &str)| {
+    let exercise_item = |group, (key, text): &(&str, &str)| {
         item(group, key, ExerciseFile::parse(text).map(|file| file.title).unwrap_or_default().say("en"))
     };
-    let challenge = |it: &lab::workbench::Challenge| {
-        item("program", it.name, &format!("Gossip Glomers: {}", it.tests()[0].workload.name()))
+    let challenge = |challenge: &lab::workbench::Challenge| {
+        item("program", challenge.name, &format!("Gossip Glomers: {}", challenge.tests()[0].workload.name()))
     };
-    (EXERCISES.iter().map(|it| titled("completion code", it)))
+    (EXERCISES.iter().map(|entry| exercise_item("completion code", entry)))
         .chain(puzzle::keys().map(|key| item("completion code", key, "A puzzle of the laboratory")))
-        .chain(CODE_EXERCISES.iter().map(|it| titled("script", it)))
+        .chain(CODE_EXERCISES.iter().map(|entry| exercise_item("script", entry)))
         .chain(lab::workbench::CHALLENGES.iter().filter(|_| cfg!(unix)).map(challenge))
         .collect()
 }
 
-/// The suggestion for an unknown exercise.
+/// Returns a spelling suggestion for the unknown exercise name `word`.
 pub fn exercise_hint(word: &str) -> String {
     hint(word, &exercises().iter().map(|item| item.key.as_str()).collect::<Vec<_>>())
 }
 
-/// The text shows the plain name; JSON has the released `key`, and the plain `name` beside it.
+/// Returns the entry for a metric. The text shows its preferred name; the JSON has both the originally released `key` and the preferred `name`.
 fn metric(&Metric { key, label, unit, .. }: &Metric) -> Item {
     let name = plain_name(key);
     let alias = if name == key { String::new() } else { format!(", also {key}") };

@@ -8,61 +8,61 @@ use std::io::{self, Write};
 use switchyard::export::document;
 use switchyard::scenario::Scenario;
 
-/// The library's, with the places that it has in the command line's formats.
+/// The provenance of an output. Wraps the library's `document::MadeBy` with methods that embed it in each output format.
 #[derive(Serialize)]
 #[serde(transparent)]
-pub struct MadeBy<'a>(
-    pub document::MadeBy<'a>,
-    /// For a line of text, which has no room for the sources of scripts.
+/*>>Provenance*/ pub struct MadeBy<'a> {
+    pub full: document::MadeBy<'a>,
+    /// The short form for a line of text, with scripts' file names instead of their sources.
     #[serde(skip)]
-    document::MadeBy<'a>,
-);
+    short: document::MadeBy<'a>,
+}
 
 impl<'a> MadeBy<'a> {
-    /// `scenario` is `None` for an experiment of the laboratory, which has no policies.
+    /// Creates the provenance of a run. `scenario` is `None` for a protocol experiment, which has no policies.
     pub fn new(source: &'a str, overrides: &'a Overrides, scenario: Option<&'a Scenario>) -> Self {
         Self::of(source, [overrides.pairs(), overrides.shown_pairs()], scenario)
     }
 
-    pub fn of_plan(source: &'a str) -> Self {
+    /*>>from_plan*/ pub fn of_plan(source: &'a str) -> Self {
         Self::of(source, Default::default(), None)
     }
 
-    fn of(source: &'a str, overrides: [Vec<(&'a str, &'a str)>; 2], scenario: Option<&'a Scenario>) -> Self {
-        let [whole, short] = overrides.map(|pairs| document::MadeBy::new(source, pairs, scenario));
-        Self(whole, short)
+    /*>>from_overrides*/ fn of(source: &'a str, overrides: [Vec<(&'a str, &'a str)>; 2], scenario: Option<&'a Scenario>) -> Self {
+        let [full, short] = overrides.map(|pairs| document::MadeBy::new(source, pairs, scenario));
+        Self { full, short }
     }
 
     pub fn with_columns(self, columns: &'a Columns) -> Self {
-        Self(self.0.with_columns(&columns.pairs), self.1.with_columns(&columns.pairs))
+        Self { full: self.full.with_columns(&columns.pairs), short: self.short.with_columns(&columns.pairs) }
     }
 
-    /// The same table of CSV with one more column, `made_by`, which has JSON in its first row. Readers of CSV know no comments.
+    /// Wraps a CSV writer to add a `made_by` column, whose first row holds the provenance as JSON. A column is used because CSV has no comments.
     pub fn in_csv<W: Write>(&self, out: W) -> anyhow::Result<CsvColumnWriter<W>> {
         let cell = format!(",\"{}\"", output::json(self)?.replace('"', "\"\""));
         Ok(CsvColumnWriter { out, tails: vec![cell, ",made_by".to_owned()], is_quoted: false })
     }
 
-    /// The same trace with one more field, `made_by`, in its first line. Readers take every line for an event.
+    /// Wraps an NDJSON trace writer to add a `made_by` field to the first line. A separate line would be mistaken for an event.
     pub fn in_ndjson<W: Write>(&self, out: W) -> anyhow::Result<JsonFieldWriter<W>> {
         Ok(JsonFieldWriter { out, field: Some(format!("{{\"made_by\":{},", output::json(self)?)) })
     }
 }
 
-/// One line for the end of a text.
+/// Formats the provenance as one line for the end of a text output.
 impl fmt::Display for MadeBy<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let line = self.1.line(&super::input::display_name(self.0.source));
+        let line = self.short.line(&super::input::display_name(self.full.source));
         f.write_str(&output::escape_controls(&line).replace('\n', " "))
     }
 }
 
-/// Adds a cell to each record of CSV.
+/// A writer that appends a cell to each CSV record.
 pub struct CsvColumnWriter<W> {
     out: W,
-    /// What the next records get, the next one last. Later records get an empty cell.
-    tails: Vec<String>,
-    /// True between quotes, where the end of a line ends no record.
+    /// The cells to append to the next records, in reverse order. Later records get an empty cell.
+    /*>>pending_cells*/ tails: Vec<String>,
+    /// Whether the writer is inside a quoted cell, where a line break does not end the record.
     is_quoted: bool,
 }
 
@@ -87,7 +87,7 @@ impl<W: Write> Write for CsvColumnWriter<W> {
     }
 }
 
-/// Adds a field to the first object of JSON.
+/// A writer that adds a field to the first JSON object.
 pub struct JsonFieldWriter<W> {
     out: W,
     /// The opening brace with the field, until it is written.
@@ -112,7 +112,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_line_that_ends_between_quotes_ends_no_record() -> io::Result<()> {
+    fn quoted_line_break_does_not_end_a_csv_record() -> io::Result<()> {
         let mut table =
             CsvColumnWriter { out: Vec::new(), tails: vec![",b".to_owned(), ",a".to_owned()], is_quoted: false };
         for part in ["head\n\"two", "\nlines\"\"\"\n", "last\n"] {

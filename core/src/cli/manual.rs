@@ -1,4 +1,4 @@
-//! Documentation of the command line: the details that help has below the arguments, completion scripts, man pages.
+//! Documentation of the command line: the details shown below the arguments in `--help`, shell completion scripts and man pages.
 
 use super::{command, output};
 use anyhow::{Context as _, Result};
@@ -69,7 +69,7 @@ A field that has no effect is named on standard error. Inside "params" or
 another part of a case, it is also listed under "notes" in the answer."#;
 
 pub fn completions(shell: Shell) -> Result<ExitCode> {
-    // The generator panics when it cannot write, as into a pipe that is closed.
+    // Generate into a buffer, because the generator panics on a write error such as a closed pipe.
     let mut script = Vec::new();
     clap_complete::generate(shell, &mut command(), "switchyard", &mut script);
     let mut out = output::open(None)?;
@@ -103,7 +103,7 @@ fn write_page(page: &clap_mangen::Man, file: Option<&Path>) -> Result<()> {
     Ok(out.flush()?)
 }
 
-/// A man page has no place for what help shows before the arguments.
+/// Moves the examples from `before_help` to `after_help`, recursively, because man pages omit `before_help`.
 fn with_examples_last(command: Command) -> Command {
     let parts = [command.get_before_help(), command.get_after_help()];
     let parts: Vec<_> = parts.into_iter().flatten().map(ToString::to_string).collect();

@@ -1,8 +1,6 @@
-//! The bound on memory, `--max-memory`, which the program's allocator keeps.
+//! The memory limit, `--max-memory`, which the global allocator enforces.
 //!
-//! Tasks, messages, log entries and the rows of an export can all pile up, in any command. The allocator sees them all, and ends the
-//! program with a message and exit code 1 where it would be killed or abort. What grows only in proportion to an input of bounded
-//! size is allowed on top of the limit. SQLite's memory and the threads' stacks are not counted.
+//! Tasks, messages, log entries and the rows of an export can all pile up, in any command. The allocator counts them all, and exits with a message and code 1 before the process would be killed or abort. Memory that grows only in proportion to a size-limited input is allowed on top of the limit. SQLite's memory and the threads' stacks are not counted.
 
 #![allow(unsafe_code)] // `GlobalAlloc` is an unsafe trait
 
@@ -21,21 +19,21 @@ const MB: u64 = 1_000_000;
 const GB: u64 = 1_000 * MB;
 pub const DEFAULT: Size = Size(2 * GB);
 
-/// The allowance for a task that an input lists, in bytes: enough for its copies in a race of 6 lanes.
+/// The allowance in bytes for each task listed in the input: enough for its copies when 6 settings are run side by side.
 const LISTED_TASK_BYTES: u64 = 8_000;
-/// A thread adds to the shared count only so many bytes at a time, so that threads do not contend for it.
+/// The number of bytes that a thread accumulates before it updates `ALLOCATED`, to avoid contention.
 const BATCH: i64 = 1 << 16;
 
 static LIMIT: AtomicU64 = AtomicU64::new(DEFAULT.0);
 static ALLOWANCE: AtomicU64 = AtomicU64::new(0);
-/// How many runs may go on at once.
+/// The number of simulations that may run concurrently.
 static THREADS: AtomicU64 = AtomicU64::new(1);
-static LISTED: AtomicU64 = AtomicU64::new(0);
+/*>>LISTED_TASKS*/ static LISTED: AtomicU64 = AtomicU64::new(0);
 static ALLOCATED: AtomicI64 = AtomicI64::new(0);
-static IS_ENDING: AtomicBool = AtomicBool::new(false);
+/*>>IS_EXITING*/ static IS_ENDING: AtomicBool = AtomicBool::new(false);
 
 thread_local! {
-    /// What this thread has yet to add to `ALLOCATED`. It has no destructor, so using it allocates nothing.
+    /// The bytes that this thread has not yet added to `ALLOCATED`. The cell has no destructor, so using it does not allocate.
     static UNCOUNTED: Cell<i64> = const { Cell::new(0) };
 }
 
@@ -80,35 +78,35 @@ pub fn set_limit(size: Size) {
     LIMIT.store(size.0, Relaxed);
 }
 
-/// The flag that gives another process the same limit; none for the default.
+/// Returns the flag that passes the current limit to another process, or `None` if the limit is the default.
 pub fn limit_flag() -> Option<String> {
     (limit() != DEFAULT).then(|| format!("--max-memory={}", limit()))
 }
 
-/// The end of every message about a limit that follows from this one.
+/// Returns the advice that ends every error message about a limit derived from `--max-memory`.
 pub fn limit_hint() -> impl fmt::Display {
     fmt::from_fn(|f| write!(f, "raise the limit with --max-memory, such as --max-memory {}", Size(2 * limit().0)))
 }
 
-/// Allows so many bytes on top of the limit.
+/// Allows `bytes` more bytes on top of the limit.
 pub fn allow_extra_bytes(bytes: u64) {
     let _ = ALLOWANCE.fetch_update(Relaxed, Relaxed, |allowed| Some(allowed.saturating_add(bytes)));
 }
 
-/// Allows an eighth of the limit for each thread but the first. To be called before [`allow_tasks`].
+/// Allows an extra eighth of the limit for each thread after the first. Must be called before [`allow_tasks`].
 pub fn allow_threads(threads: usize) {
     THREADS.store(threads as u64, Relaxed);
     allow_extra_bytes((limit().0 / 8).saturating_mul(threads.saturating_sub(1) as u64));
 }
 
-/// Allows for the tasks that a scenario lists, on every thread.
+/// Allows extra memory for the tasks listed in `scenario`, once per thread.
 pub fn allow_tasks(scenario: &Scenario) {
     let tasks: usize = scenario.workload.iter().map(|source| source.tasks.len()).sum();
     LISTED.store(tasks as u64, Relaxed);
     allow_extra_bytes((tasks as u64 * LISTED_TASK_BYTES).saturating_mul(THREADS.load(Relaxed)));
 }
 
-/// How many tasks the input lists.
+/// Returns the number of tasks listed explicitly in the input.
 pub fn listed_tasks() -> u64 {
     LISTED.load(Relaxed)
 }
@@ -118,29 +116,29 @@ struct BoundedAllocator;
 #[global_allocator]
 static ALLOCATOR: BoundedAllocator = BoundedAllocator;
 
-// SAFETY: every call goes to mimalloc as it came, and nothing here unwinds.
+// SAFETY: every call is forwarded to mimalloc unchanged, and nothing here unwinds.
 unsafe impl GlobalAlloc for BoundedAllocator {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         count(layout.size() as i64);
-        // SAFETY: the caller keeps the same contract.
+        // SAFETY: the caller upholds the contract of `GlobalAlloc::alloc`.
         check_allocation(unsafe { MiMalloc.alloc(layout) })
     }
 
     unsafe fn alloc_zeroed(&self, layout: Layout) -> *mut u8 {
         count(layout.size() as i64);
-        // SAFETY: the caller keeps the same contract.
+        // SAFETY: the caller upholds the contract of `GlobalAlloc::alloc_zeroed`.
         check_allocation(unsafe { MiMalloc.alloc_zeroed(layout) })
     }
 
     unsafe fn realloc(&self, block: *mut u8, layout: Layout, size: usize) -> *mut u8 {
         count(size as i64 - layout.size() as i64);
-        // SAFETY: the caller keeps the same contract.
+        // SAFETY: the caller upholds the contract of `GlobalAlloc::realloc`.
         check_allocation(unsafe { MiMalloc.realloc(block, layout, size) })
     }
 
     unsafe fn dealloc(&self, block: *mut u8, layout: Layout) {
         count(-(layout.size() as i64));
-        // SAFETY: the caller keeps the same contract.
+        // SAFETY: the caller upholds the contract of `GlobalAlloc::dealloc`.
         unsafe { MiMalloc.dealloc(block, layout) }
     }
 }
@@ -177,13 +175,13 @@ fn out_of_memory() {
     exit_with(format_args!(
         "this needs {megabytes}MB of memory or more{CAUSE}: the system has no more, whatever --max-memory allows"
     ));
-    // Another thread is ending the program, and a null pointer would abort it before the message is out.
+    // Another thread is already exiting. Wait, because returning a null pointer would abort before its message is printed.
     std::thread::sleep(Duration::from_secs(5));
 }
 
 const CAUSE: &str = " (as when tasks arrive faster than they end)";
 
-/// Returns only when the program is ending already.
+/// Prints `message` as an error and exits with code 1. Returns only if the process is already exiting.
 fn exit_with(message: fmt::Arguments) {
     if IS_ENDING.swap(true, Relaxed) {
         return;

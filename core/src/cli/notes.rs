@@ -1,13 +1,13 @@
-//! The notes of a command: told on standard error, and kept for its JSON.
+//! Notes (warnings) about a command's input. They are printed to standard error and included in the JSON output.
 
 use super::output;
 use serde::Serialize;
 use switchyard::scenario::{Note, RunConfig};
 
-/// A note of a race or a sweep.
+/// A note from a command that compares several variants ("lanes") of a scenario: `race` or `sweep`.
 #[derive(Serialize)]
 pub struct LaneNote {
-    /// The lane or setting; `None` for all of them.
+    /// The name of the variant that the note applies to, or `None` if it applies to all.
     lane: Option<String>,
     #[serde(flatten)]
     note: Note,
@@ -21,14 +21,14 @@ pub struct WithNotes<'a, T> {
     pub notes: &'a [LaneNote],
 }
 
-/// Tells what of the input is not in the scenario, then what of the scenario has no effect.
-pub fn report_run_notes(input: &[String], of_scenario: Vec<Note>) -> Vec<Note> {
-    let notes: Vec<_> = of_input(input).chain(of_scenario).collect();
+/// Prints and returns the notes on input that the scenario omits, followed by the notes on scenario settings that have no effect.
+pub fn report_run_notes(input: &[String], scenario_notes: Vec<Note>) -> Vec<Note> {
+    let notes: Vec<_> = of_input(input).chain(scenario_notes).collect();
     notes.iter().for_each(output::note);
     notes
 }
 
-/// The same for named variants of a scenario. A note that all of them have is told once.
+/// Prints and returns the notes on the input and on each named variant of a scenario. A note that all variants share is reported once.
 pub fn report_lane_notes<'a>(
     input: &[String],
     lanes: impl Iterator<Item = (&'a String, &'a RunConfig)>,
@@ -36,20 +36,20 @@ pub fn report_lane_notes<'a>(
     let lanes: Vec<_> = lanes.map(|(name, config)| (name, config.notes())).collect();
     let mut common = lanes.first().map(|(_, notes)| notes.clone()).unwrap_or_default();
     common.retain(|note| lanes.iter().all(|(_, notes)| notes.contains(note)));
-    let mut all: Vec<_> = of_input(input).chain(common.clone()).map(|note| LaneNote { lane: None, note }).collect();
+    let mut all_notes: Vec<_> = of_input(input).chain(common.clone()).map(|note| LaneNote { lane: None, note }).collect();
     for (name, notes) in lanes {
-        let own = notes.into_iter().filter(|note| !common.contains(note));
-        all.extend(own.map(|note| LaneNote { lane: Some(name.clone()), note }));
+        let specific_notes = notes.into_iter().filter(|note| !common.contains(note));
+        all_notes.extend(specific_notes.map(|note| LaneNote { lane: Some(name.clone()), note }));
     }
-    for LaneNote { lane, note } in &all {
+    for LaneNote { lane, note } in &all_notes {
         match lane {
             Some(lane) => output::note(output::escape_controls(&format!("under {lane}, {note}"))),
             None => output::note(note),
         }
     }
-    all
+    all_notes
 }
 
-fn of_input(input: &[String]) -> impl Iterator<Item = Note> {
+/*>>input_notes*/ fn of_input(input: &[String]) -> impl Iterator<Item = Note> {
     input.iter().map(|sentence| Note::new("", sentence))
 }

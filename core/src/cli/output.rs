@@ -1,6 +1,6 @@
 //! Output: results go to a file or standard output, notes to standard error.
 //!
-//! A closed pipe (`| head`) is no error of a write: the rest is dropped, so that a command still comes to its exit code.
+//! A closed pipe (`| head`) is not treated as a write error. The remaining output is discarded, so that the command still finishes with its normal exit code.
 
 pub mod guard;
 mod replacement;
@@ -19,25 +19,24 @@ use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 
 static IS_PIPE_CLOSED: AtomicBool = AtomicBool::new(false);
 
-/// Opens a file to be written anew, or standard output. A regular file keeps its old content until `flush` is called, which
-/// therefore comes after the last write.
+/// Opens `file` for overwriting, or standard output if it is `None`. A regular file keeps its old content until `flush` is called, so call `flush` only after the last write.
 pub fn open(file: Option<&Path>) -> Result<Box<dyn Write>> {
     let Some(file) = file else { return Ok(Box::new(BufWriter::new(Pipe(io::stdout().lock())))) };
     guard::protect(file, guard::Role::Output);
-    let failure = format!("{} cannot be written", file.display());
-    let out: Box<dyn Write> = match Replacement::new(file).context(failure.clone())? {
+    let error_prefix = format!("{} cannot be written", file.display());
+    let out: Box<dyn Write> = match Replacement::new(file).context(error_prefix.clone())? {
         Some(replacement) => Box::new(replacement),
-        None => Box::new(Pipe(File::create(file).context(failure.clone())?)),
+        None => Box::new(Pipe(File::create(file).context(error_prefix.clone())?)),
     };
-    Ok(Box::new(BufWriter::new(NamedWriter { out, failure })))
+    Ok(Box::new(BufWriter::new(NamedWriter { out, failure: error_prefix })))
 }
 
-/// True once a result was dropped because its reader is gone.
+/// Returns whether output has been discarded because the reader closed the pipe.
 pub fn is_pipe_closed() -> bool {
     IS_PIPE_CLOSED.load(Relaxed)
 }
 
-/// Writes a line to standard error. A failure is ignored, since it could only be told there.
+/// Writes a line to standard error. A failure is ignored, because there is nowhere else to report it.
 pub fn eprint_line(line: impl Display) {
     let _ = writeln!(io::stderr(), "{line}");
 }
@@ -47,15 +46,15 @@ pub fn note(sentence: impl Display) {
     eprint_line(format_args!("note: {sentence}"));
 }
 
-/// Notes an output file whose extension names another format than the default one that it gets. A command's default is its first.
+/// Prints a note if `file` is written in the default format although its extension names another. The default format is the first variant of `F`.
 pub fn note_extension<F: ValueEnum>(file: Option<&Path>, format: &F) {
     let name = |format: &F| format.to_possible_value().map(|value| value.get_name().to_owned()).unwrap_or_default();
     let names: Vec<_> = F::value_variants().iter().map(name).collect();
     let extension = file.and_then(Path::extension).unwrap_or_default();
-    if let Some(meant) =
+    if let Some(intended) =
         names[1..].iter().find(|other| extension.eq_ignore_ascii_case(other) && name(format) == names[0])
     {
-        note(format_args!("the .{meant} file is written as {}: add --format {meant}", names[0]));
+        note(format_args!("the .{intended} file is written as {}: add --format {intended}", names[0]));
     }
 }
 
@@ -73,10 +72,10 @@ impl ByteOrderMark {
     }
 }
 
-/// A file whose errors name it.
+/// A writer that adds the file's name to its errors.
 struct NamedWriter {
     out: Box<dyn Write>,
-    failure: String,
+    /*>>error_prefix*/ failure: String,
 }
 
 impl NamedWriter {
@@ -95,7 +94,7 @@ impl Write for NamedWriter {
     }
 }
 
-/// A stream that may be a pipe.
+/// A writer that ignores broken-pipe errors.
 struct Pipe<W>(W);
 
 impl<W: Write> Write for Pipe<W> {
@@ -108,50 +107,50 @@ impl<W: Write> Write for Pipe<W> {
     }
 }
 
-fn unless_closed<T>(result: io::Result<T>, dropped: T) -> io::Result<T> {
+/*>>ignore_broken_pipe*/ fn unless_closed<T>(result: io::Result<T>, fallback: T) -> io::Result<T> {
     match result {
         Err(error) if error.kind() == io::ErrorKind::BrokenPipe => {
             IS_PIPE_CLOSED.store(true, Relaxed);
-            Ok(dropped)
+            Ok(fallback)
         }
         result => result,
     }
 }
 
-/// Removes the temporary file of an output and kills child processes, for an end of the program at which no destructor runs.
+/// Removes the temporary output file and kills child processes. Call it before exiting without running destructors.
 pub fn remove_unfinished() {
     #[cfg(unix)]
     signal::kill_groups();
     replacement::remove_temporary();
 }
 
-/// Prints a text that comes from a file.
+/// Prints untrusted `text` to standard output, with its control characters escaped.
 pub fn print(text: &str) -> Result<()> {
     write(None, &escape_controls(text))
 }
 
-/// A text with the control characters that a terminal would obey as escapes.
+/// Returns `text` with all control characters except line feeds escaped, so that a terminal does not interpret them.
 pub fn escape_controls(text: &str) -> String {
-    let mut shown = String::new();
-    for letter in text.chars() {
-        if letter.is_control() && letter != '\n' {
-            shown += &format!("\\u{:04x}", u32::from(letter));
+    let mut escaped = String::new();
+    for ch in text.chars() {
+        if ch.is_control() && ch != '\n' {
+            escaped += &format!("\\u{:04x}", u32::from(ch));
         } else {
-            shown.push(letter)
+            escaped.push(ch)
         }
     }
-    shown
+    escaped
 }
 
-/// Columns, each as wide as its widest cell.
-pub fn table<const N: usize>(head: [&str; N], rows: impl Iterator<Item = [String; N]>) -> String {
-    let rows: Vec<_> = [head.map(str::to_owned)].into_iter().chain(rows).map(Vec::from).collect();
+/// Formats `header` and `rows` as a table in which each column is as wide as its widest cell, up to 200 characters.
+pub fn table<const N: usize>(header: [&str; N], rows: impl Iterator<Item = [String; N]>) -> String {
+    let rows: Vec<_> = [header.map(str::to_owned)].into_iter().chain(rows).map(Vec::from).collect();
     align_columns(&rows, "  ", 200)
 }
 
-/// Rows of equal length as lines, with `gap` between the columns. A cell longer than `widest` does not widen its column.
-pub fn align_columns(rows: &[Vec<String>], gap: &str, widest: usize) -> String {
-    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0).min(widest);
+/// Formats rows of equal length as aligned lines, with `gap` between the columns. No column is padded beyond `max_width`.
+pub fn align_columns(rows: &[Vec<String>], gap: &str, max_width: usize) -> String {
+    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0).min(max_width);
     let widths: Vec<_> = (0..rows.first().map_or(0, Vec::len)).map(width).collect();
     let line = |row: &Vec<String>| {
         let cells: Vec<_> = row.iter().zip(&widths).map(|(cell, width)| format!("{cell:width$}")).collect();
@@ -160,7 +159,7 @@ pub fn align_columns(rows: &[Vec<String>], gap: &str, widest: usize) -> String {
     rows.iter().map(line).collect()
 }
 
-/// JSON allows the control characters from U+007F on as they are, and a terminal obeys them.
+/// Serialises `data` as JSON, also escaping the control characters from U+007F on. JSON allows those unescaped, but a terminal interprets them.
 pub fn json(data: &impl Serialize) -> Result<String> {
     Ok(escape_controls(&serde_json::to_string(data)?))
 }

@@ -3,20 +3,20 @@
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use std::io::{self, IsTerminal as _};
 
-/// What is over sooner shows no bar.
+/// The delay before a bar appears, so that quick operations show none.
 const DELAY_MS: u128 = 400;
 
-/// A bar that ends at `length`.
+/// Creates a progress bar that is full at `length`.
 pub fn bar(length: u64) -> ProgressBar {
     new(Some(length), "{bar:40} {percent:>3} %, {eta} left")
 }
 
-/// For what has no known end: it shows where it is.
+/// Creates a spinner with a status message, for an operation of unknown length.
 pub fn spinner() -> ProgressBar {
     new(None, "{spinner} at {msg}")
 }
 
-/// Moves the bar, once it is time to show one.
+/// Updates the position and message of `bar`, once `DELAY_MS` has passed.
 pub fn show(bar: &ProgressBar, position: u64, message: impl FnOnce() -> String) {
     if !bar.is_hidden() && bar.elapsed().as_millis() > DELAY_MS {
         bar.set_message(message());

@@ -1,4 +1,4 @@
-//! `switchyard race`: the same tasks under several policies, side by side; or at rising load.
+//! `switchyard race`: runs the same tasks under several settings ("lanes") and compares them, optionally at increasing load.
 
 use super::input::{self, Overrides};
 use super::made_by::MadeBy;
@@ -66,26 +66,26 @@ fn parse_loads(text: &str) -> Result<Loads, String> {
     }
 }
 
-/// Parts of the progress bar.
-const PARTS: u64 = 1_000;
+/// The number of steps in the progress bar.
+/*>>PROGRESS_STEPS*/ const PARTS: u64 = 1_000;
 
 pub fn race(options: &Options) -> Result<ExitCode> {
     output::note_extension(options.output.as_deref(), &options.format);
     let runs = if options.sweep.is_some() { usize::MAX } else { options.seeds.unwrap_or(1) as usize };
     memory::allow_threads(super::cores().min(runs));
-    let mut found = options.columns.scenario(&options.scenario, &options.overrides.pairs())?;
-    let config = &found.config;
-    let scenario = &found.config.scenario;
+    let mut loaded = options.columns.scenario(&options.scenario, &options.overrides.pairs())?;
+    let config = &loaded.config;
+    let scenario = &loaded.config.scenario;
     let name = || input::display_name(&options.scenario);
     let mut settings = options.settings().map_err(anyhow::Error::msg)?;
-    // Only the user's own flags name files: the lanes of a link or a scenario may come from anyone.
+    // Read script files only for lanes from the user's flags. The lanes of a link or a scenario are untrusted.
     settings.iter_mut().try_for_each(|setting| scripts::inline_script_files(setting, input::decoded_text))?;
     if settings.is_empty() {
-        settings = found.lanes;
+        settings = loaded.lanes;
     }
     if settings.is_empty() {
-        let lane = |(place, text): (usize, &String)| {
-            race::setting(text).map_err(|message| anyhow::anyhow!("{}: lanes.{place}: {message}", name()))
+        let lane = |(index, text): (usize, &String)| {
+            race::setting(text).map_err(|message| anyhow::anyhow!("{}: lanes.{index}: {message}", name()))
         };
         settings = scenario.lanes.iter().enumerate().map(lane).collect::<Result<_>>()?;
     }
@@ -96,48 +96,48 @@ pub fn race(options: &Options) -> Result<ExitCode> {
         let message = "no lanes: expected --policy, --lane, or a link that was shared as a race";
         super::exit_with_usage("race", ErrorKind::MissingRequiredArgument, message);
     }
-    let made_by = MadeBy::new(&options.scenario, &options.overrides, Some(scenario)).with_columns(&options.columns);
+    let provenance = MadeBy::new(&options.scenario, &options.overrides, Some(scenario)).with_columns(&options.columns);
     let lanes = race::lane_configs(config, &settings).with_context(name)?;
     let scenarios = lanes.iter().map(|lane| &lane.config.scenario);
-    found.notes.extend(scripts::unused_notes(&options.overrides.scripts, scenarios.clone()));
-    found.notes.extend(scripts::silenced_note(scenarios).filter(|_| options.sweep.is_some()));
-    let notes = notes::report_lane_notes(&found.notes, lanes.iter().map(|lane| (&lane.setting.name, &lane.config)));
+    loaded.notes.extend(scripts::unused_notes(&options.overrides.scripts, scenarios.clone()));
+    loaded.notes.extend(scripts::silenced_note(scenarios).filter(|_| options.sweep.is_some()));
+    let notes = notes::report_lane_notes(&loaded.notes, lanes.iter().map(|lane| (&lane.setting.name, &lane.config)));
     let mut out;
     match &options.sweep {
         None => {
             if backlog::check_offered(scenario).is_err() {
-                // The lanes may shed the load that the scenario does not.
+                // The base scenario is overloaded, but each lane's policies may still shed the load.
                 lanes.iter().try_for_each(|lane| backlog::check_offered(&lane.config.scenario)).with_context(name)?;
             }
             scripts::show_output_of_lanes(&lanes).with_context(name)?;
-            drop(lanes); // each has a copy of the tasks
+            drop(lanes); // Frees memory: each lane holds a copy of the tasks.
             let race = Race::from_config(config, &settings, options.seeds.unwrap_or(1)).with_context(name)?;
-            let (table, percentiles) = with_progress(|tell| race.finish_with_percentiles(tell)).with_context(name)?;
+            let (table, percentiles) = with_progress(|on_progress| race.finish_with_percentiles(on_progress)).with_context(name)?;
             let percentiles = if options.percentiles { percentiles.as_slice() } else { &[] };
             out = output::open(options.output.as_deref())?;
             match options.format {
                 Format::Text => {
-                    writeln!(out, "{}\n{made_by}", export::race::text_with_percentiles(scenario, &table, percentiles))?
+                    writeln!(out, "{}\n{provenance}", export::race::text_with_percentiles(scenario, &table, percentiles))?
                 }
-                Format::Csv => export::race::csv_with_percentiles(&table, percentiles, made_by.in_csv(&mut out)?)?,
+                Format::Csv => export::race::csv_with_percentiles(&table, percentiles, provenance.in_csv(&mut out)?)?,
                 Format::Json => print(
                     &mut out,
                     export::race::json_with_percentiles(scenario, &table, percentiles),
                     &notes,
-                    &made_by,
+                    &provenance,
                 )?,
             }
         }
-        Some(Loads(rhos)) => {
+        Some(Loads(loads)) => {
             drop(lanes);
-            let sweep = Sweep::from_config(config, &settings, rhos.clone(), options.seeds.unwrap_or(5));
+            let sweep = Sweep::from_config(config, &settings, loads.clone(), options.seeds.unwrap_or(5));
             let sweep = sweep.with_context(name)?;
-            let curves = with_progress(|tell| sweep.finish(tell)).with_context(name)?;
+            let curves = with_progress(|on_progress| sweep.finish(on_progress)).with_context(name)?;
             out = output::open(options.output.as_deref())?;
             match options.format {
-                Format::Text => writeln!(out, "{}\n{made_by}", export::sweep::text(scenario, &curves))?,
-                Format::Csv => export::sweep::csv(&curves, made_by.in_csv(&mut out)?)?,
-                Format::Json => print(&mut out, export::sweep::json(scenario, &curves), &notes, &made_by)?,
+                Format::Text => writeln!(out, "{}\n{provenance}", export::sweep::text(scenario, &curves))?,
+                Format::Csv => export::sweep::csv(&curves, provenance.in_csv(&mut out)?)?,
+                Format::Json => print(&mut out, export::sweep::json(scenario, &curves), &notes, &provenance)?,
             }
         }
     }
@@ -145,28 +145,28 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Does something, and shows how much of it is over.
+/// Runs `work` with a progress bar. `work` receives a callback for reporting the completed fraction.
 fn with_progress<T>(work: impl FnOnce(&(dyn Fn(f64) + Sync)) -> Result<T, Refused>) -> Result<T, Refused> {
     let bar = progress::bar(PARTS);
-    let done = work(&|share| progress::show(&bar, (share * PARTS as f64) as u64, String::new));
+    let result = work(&|fraction| progress::show(&bar, (fraction * PARTS as f64) as u64, String::new));
     bar.finish_and_clear();
-    done
+    result
 }
 
 fn print(
     out: &mut impl Write,
     mut value: serde_json::Value,
     notes: &[notes::LaneNote],
-    made_by: &MadeBy,
+    provenance: &MadeBy,
 ) -> io::Result<()> {
     value["notes"] = serde_json::to_value(notes)?;
-    value["made_by"] = serde_json::to_value(made_by)?;
+    value["made_by"] = serde_json::to_value(provenance)?;
     serde_json::to_writer_pretty(&mut *out, &value)?;
     writeln!(out)
 }
 
 impl Options {
-    /// The lanes: every combination of the axes, then those that were named one by one.
+    /// Returns the lanes from the flags: every combination of the `--policy` values, followed by each `--lane`.
     fn settings(&self) -> Result<Vec<Setting>, String> {
         let mut settings = if self.axes.is_empty() { Vec::new() } else { race::product(&self.axes)? };
         settings.extend(self.lanes.iter().cloned());

@@ -5,28 +5,28 @@ use super::help::DOCUMENTATION;
 use clap::{Arg, Command, Id};
 use std::path::Path;
 
-/// A command's section, then those of its subcommands. `inherited` are the arguments that a section above has.
+/// Returns the Markdown section of `command`, followed by those of its subcommands. The `inherited` arguments are omitted, because a parent's section lists them.
 fn section(command: &mut Command, name: &str, level: &str, inherited: &[Id]) -> String {
     let about = command.get_long_about().or(command.get_about()).map(ToString::to_string).unwrap_or_default();
     let usage = command.render_usage().to_string().replace("Usage: ", "").replace("\n       ", "\n");
     let mut text = format!("{level} {name}\n\n{}\n\n```text\n{usage}\n```\n\n", sentence(&about));
     let is_top = name == "switchyard";
     text.extend(command.get_before_help().map(|examples| format!("```text\n{examples}\n```\n\n")));
-    let is_own = |arg: &&Arg| !arg.is_hide_set() && !inherited.contains(arg.get_id());
-    let rows: String = command.get_arguments().filter(is_own).map(row).collect();
+    let is_listed = |arg: &&Arg| !arg.is_hide_set() && !inherited.contains(arg.get_id());
+    let rows: String = command.get_arguments().filter(is_listed).map(row).collect();
     if !rows.is_empty() {
         text += &format!("| Argument | Meaning |\n| --- | --- |\n{rows}\n");
     }
-    // The address of a chapter depends on the build.
+    // Omit the link to the manual, whose URL depends on the build.
     let after = command.get_after_help().map(ToString::to_string).unwrap_or_default();
     text.extend(
-        after.rsplit_once(&format!("\n\n{DOCUMENTATION}")).map(|(more, _)| format!("```text\n{more}\n```\n\n")),
+        after.rsplit_once(&format!("\n\n{DOCUMENTATION}")).map(|(details, _)| format!("```text\n{details}\n```\n\n")),
     );
     let is_shared = |arg: &&Arg| arg.is_global_set() || arg.get_id() == "help";
     let shared: Vec<_> = command.get_arguments().filter(is_shared).map(|arg| arg.get_id().clone()).collect();
-    for inner in command.get_subcommands_mut().filter(|inner| inner.get_name() != "help" && !inner.is_hide_set()) {
-        let name = format!("{name} {}", inner.get_name());
-        text += &section(inner, &name, if is_top { "##" } else { "###" }, &shared);
+    for subcommand in command.get_subcommands_mut().filter(|subcommand| subcommand.get_name() != "help" && !subcommand.is_hide_set()) {
+        let name = format!("{name} {}", subcommand.get_name());
+        text += &section(subcommand, &name, if is_top { "##" } else { "###" }, &shared);
     }
     text
 }
@@ -50,9 +50,9 @@ fn row(arg: &Arg) -> String {
     format!("| {} | {} |\n", cell(format!("{short}`{arg}`")), cell(meaning))
 }
 
-/// Help as Markdown, with the full stop that clap removes.
+/// Converts a help text to Markdown and restores the full stop that clap removes.
 fn sentence(help: &str) -> String {
-    let part = |(place, part): (usize, &str)| match place % 2 {
+    let part = |(index, part): (usize, &str)| match index % 2 {
         0 => part.replace('<', "&lt;").replace('*', "\\*"),
         _ => format!("`{part}`"),
     };
@@ -69,6 +69,6 @@ fn the_manual_has_every_command_and_flag() {
     if std::env::var_os("BLESS").is_some() {
         std::fs::write(&file, &generated).expect("the manual's folder can be written");
     }
-    let kept = std::fs::read_to_string(file).expect("the manual has the commands");
-    assert!(kept == generated, "static/manual/commands.md is out of date: run this test with BLESS=1");
+    let committed = std::fs::read_to_string(file).expect("the manual has the commands");
+    assert!(committed == generated, "static/manual/commands.md is out of date: run this test with BLESS=1");
 }

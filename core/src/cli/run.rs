@@ -87,19 +87,19 @@ enum Format {
     EtcdTrace,
 }
 
-/// What the laboratory runs.
-fn experiment(options: &Options, source: &str) -> Result<ExitCode> {
+/// Runs a protocol experiment, as opposed to a scheduler scenario, and writes its result.
+/*>>run_experiment*/ fn experiment(options: &Options, source: &str) -> Result<ExitCode> {
     ensure!(options.has_only_output(), "--store, --metrics and --stop-when are for scenarios of the scheduler");
-    let subject = lab::open(source, &options.overrides.pairs())?;
+    let lab_input = lab::open(source, &options.overrides.pairs())?;
     let file = options.output.as_deref();
     match options.format {
         Format::Text | Format::Json => {
-            let made_by = MadeBy::new(source, &options.overrides, None);
-            lab::report_experiment(&subject, &made_by, options.format == Format::Json, file)
+            let provenance = MadeBy::new(source, &options.overrides, None);
+            lab::report_experiment(&lab_input, &provenance, options.format == Format::Json, file)
         }
         Format::EtcdTrace => {
             let switchyard::lab::EtcdTrace { text: trace, warning, .. } =
-                subject.try_etcd_trace().map_err(anyhow::Error::msg)?;
+                lab_input.try_etcd_trace().map_err(anyhow::Error::msg)?;
             warning.iter().for_each(output::note);
             output::write(file, &trace).map(|()| ExitCode::SUCCESS)
         }
@@ -115,28 +115,28 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         ensure!(options.columns.is_empty(), "--column applies to a table, not to an experiment");
         return experiment(options, source);
     }
-    let mut found = options.columns.scenario_of_all(&sources, &options.overrides.pairs())?;
-    found.notes.extend(scripts::unused_notes(&options.overrides.scripts, std::iter::once(&found.config.scenario)));
-    let notes = notes::report_run_notes(&found.notes, found.config.notes());
-    let world = World::from_config(&found.config).with_context(|| input::display_name(source))?;
+    let mut loaded = options.columns.scenario_of_all(&sources, &options.overrides.pairs())?;
+    loaded.notes.extend(scripts::unused_notes(&options.overrides.scripts, std::iter::once(&loaded.config.scenario)));
+    let notes = notes::report_run_notes(&loaded.notes, loaded.config.notes());
+    let world = World::from_config(&loaded.config).with_context(|| input::display_name(source))?;
     if options.stop_when.is_none() {
-        super::backlog::check_offered(&found.config.scenario).with_context(|| input::display_name(source))?;
+        super::backlog::check_offered(&loaded.config.scenario).with_context(|| input::display_name(source))?;
     }
     let progress_bar = match world.until() {
         Time::NEVER => progress::spinner(),
         until => progress::bar(until.0),
     };
     let stop_condition =
-        options.stop_when.as_deref().map(|text| parse_condition(text, &found.config.scenario)).transpose()?;
+        options.stop_when.as_deref().map(|text| parse_condition(text, &loaded.config.scenario)).transpose()?;
     let mut out = output::open(options.output.as_deref())?;
-    let monitor = Monitor::new(&options.watching, &found.config.scenario, source, &world)?;
-    let store_writer = options.store_writer(source, &found.config)?;
-    found.config.scenario.workload.iter_mut().for_each(|source| source.tasks = Vec::new()); // the world has them
-    let made_by = MadeBy::new(source, &options.overrides, Some(&found.config.scenario)).with_columns(&options.columns);
+    let monitor = Monitor::new(&options.watching, &loaded.config.scenario, source, &world)?;
+    let store_writer = options.store_writer(source, &loaded.config)?;
+    loaded.config.scenario.workload.iter_mut().for_each(|source| source.tasks = Vec::new()); // The world has its own copy.
+    let provenance = MadeBy::new(source, &options.overrides, Some(&loaded.config.scenario)).with_columns(&options.columns);
     let fingerprint = Fingerprint::default();
-    let has_mistake = found.config.scenario.control.as_ref().is_some_and(|control| control.mistake().is_some());
-    let is_only_output = found.config.scenario.expect.is_empty() && options.has_only_output() && !has_mistake;
-    let shared_run = found.shared_run;
+    let has_injected_bug = loaded.config.scenario.control.as_ref().is_some_and(|control| control.mistake().is_some());
+    let is_only_output = loaded.config.scenario.expect.is_empty() && options.has_only_output() && !has_injected_bug;
+    let shared_run = loaded.shared_run;
     let mut run = RunDriver {
         world,
         fingerprint,
@@ -151,8 +151,8 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     match options.format {
         Format::Text | Format::Json | Format::Metrics | Format::EtcdTrace => run.run_to_end(&mut (), |_, ()| Ok(()))?,
         Format::AlertRules => {
-            out.write_all(alert_rules::text(&found.config.scenario.alarms).as_bytes())?;
-            writeln!(out, "# {made_by}")?;
+            out.write_all(alert_rules::text(&loaded.config.scenario.alarms).as_bytes())?;
+            writeln!(out, "# {provenance}")?;
             out.flush()?;
             return Ok(ExitCode::SUCCESS);
         }
@@ -168,10 +168,10 @@ pub fn run(options: &Options) -> Result<ExitCode> {
                 Ok(())
             })?;
             let epoch = options.watching.epoch(run.world.now());
-            traces.write((&found.config.scenario, &run.world, run.fingerprint), epoch, &mut out)?;
+            traces.write((&loaded.config.scenario, &run.world, run.fingerprint), epoch, &mut out)?;
         }
         Format::Ndjson => {
-            let mut lines = Lines::new(made_by.in_ndjson(&mut out)?);
+            let mut lines = Lines::new(provenance.in_ndjson(&mut out)?);
             run.run_to_end(&mut lines, |_, lines| lines.check())?;
         }
         Format::Csv => {
@@ -180,7 +180,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
                 table.learn_names(world);
                 Ok(())
             })?;
-            table.write(&run.world, made_by.in_csv(&mut out)?)?;
+            table.write(&run.world, provenance.in_csv(&mut out)?)?;
         }
         Format::GanttCsv => {
             let mut bars = Bars::default();
@@ -188,20 +188,20 @@ pub fn run(options: &Options) -> Result<ExitCode> {
                 bars.learn_names(world);
                 Ok(())
             })?;
-            bars.write(&run.world, made_by.in_csv(&mut out)?)?;
+            bars.write(&run.world, provenance.in_csv(&mut out)?)?;
         }
         Format::Funnels => {
-            let mut funnels = Funnels::default();
-            run.run_to_end(&mut funnels, |world, funnels| funnels.tell(world, &mut out))?;
-            funnels.finish(&mut out)?;
-            writeln!(out, "{made_by}")?;
+            let mut placement_log = Funnels::default();
+            run.run_to_end(&mut placement_log, |world, placement_log| placement_log.tell(world, &mut out))?;
+            placement_log.finish(&mut out)?;
+            writeln!(out, "{provenance}")?;
         }
         Format::Shiviz => {
             let mut clocks = Clocks::default();
             run.run_to_end(&mut clocks, |_, _| Ok(()))?;
             clocks.write(&run.world, &mut out)?;
-            // ShiViz passes over a line that no clock follows.
-            writeln!(out, "{made_by}")?;
+            // ShiViz ignores a line that is not followed by a vector clock.
+            writeln!(out, "{provenance}")?;
             if clocks.left_out() > 0 {
                 output::note(format_args!("the last {} events are left out: too many clocks", clocks.left_out()));
             }
@@ -213,11 +213,11 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     run.world.skipped_steps().iter().for_each(output::note);
     let notes = run.world.notes_after(notes);
     let view = run.world.view();
-    let report = Report::new(&found.config.scenario, &view, &run.world, run.fingerprint);
-    let undone = run.world.progress();
-    let text = || format!("{}{made_by}\n", summary::with_progress(&found.config.scenario, &view, &report, &undone));
+    let report = Report::new(&loaded.config.scenario, &view, &run.world, run.fingerprint);
+    let run_progress = run.world.progress();
+    let text = || format!("{}{provenance}\n", summary::with_progress(&loaded.config.scenario, &view, &report, &run_progress));
     let json =
-        || Document::new(&report, &view, &made_by.0, run.stopped).with_progress(&undone).with_notes(&notes).text();
+        || Document::new(&report, &view, &provenance.full, run.stopped).with_progress(&run_progress).with_notes(&notes).text();
     if let Some((store_writer, file)) = run.store_writer.take().zip(options.store.as_ref()) {
         let end = End { report: &report, text: text(), json: json(), is_early: run.stopped };
         let number = store_writer.finish(&run.world, run.fingerprint, &end)?;
@@ -226,7 +226,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     match options.format {
         Format::Text => out.write_all(text().as_bytes())?,
         Format::Json => out.write_all(json().as_bytes())?,
-        Format::Metrics => metrics::write(&view.metrics.series, view.now, made_by.in_csv(&mut out)?)?,
+        Format::Metrics => metrics::write(&view.metrics.series, view.now, provenance.in_csv(&mut out)?)?,
         Format::Ndjson
         | Format::Csv
         | Format::GanttCsv
@@ -239,22 +239,22 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     }
     out.flush()?;
     run.monitor.linger();
-    if let Some(sentence) = &run.stop_condition {
+    if let Some(condition) = &run.stop_condition {
         let now = run.world.now();
         let next = run.world.next_seq().0;
         if !run.stopped {
-            output::eprint_line(format_args!("condition never met: {}, until {now}", sentence.text()));
+            output::eprint_line(format_args!("condition never met: {}, until {now}", condition.text()));
             return Ok(ExitCode::FAILURE);
         }
         output::eprint_line(format_args!(
             "stopped at {now}, after event #{}: {}",
             next.saturating_sub(1),
-            sentence.text()
+            condition.text()
         ));
-        // Claims are about the end of a run.
+        // Expectations apply to the end of a run, so they are not checked after an early stop.
         return Ok(ExitCode::SUCCESS);
     }
-    Ok(exit_code(options, &report, undone.unfinished.as_ref().is_some_and(|unfinished| unfinished.broken)))
+    Ok(exit_code(options, &report, run_progress.unfinished.as_ref().is_some_and(|unfinished| unfinished.broken)))
 }
 
 impl Options {
@@ -271,37 +271,36 @@ impl Options {
     }
 }
 
-/// The parsed condition, or an error that points into it.
+/// Parses the `--stop-when` condition. An error quotes `text` and underlines the faulty part.
 fn parse_condition(text: &str, scenario: &Scenario) -> Result<Predicate> {
-    let read = Predicate::parse(text).and_then(|sentence| sentence.check(&scenario.names()).map(|()| sentence));
-    read.map_err(|mistake| {
-        // Only the 120 characters around the place are quoted.
-        let before = (mistake.at - 1).min(60);
-        let quoted: String = text.chars().skip(mistake.at - 1 - before).take(120).collect();
-        let place = format!("{}{}", " ".repeat(before), "^".repeat(mistake.length.clamp(1, 60)));
-        anyhow!("--stop-when: {mistake}\n  {quoted}\n  {place}")
+    let parsed = Predicate::parse(text).and_then(|condition| condition.check(&scenario.names()).map(|()| condition));
+    parsed.map_err(|error| {
+        // Quote at most 120 characters around the error.
+        let before = (error.at - 1).min(60);
+        let quoted: String = text.chars().skip(error.at - 1 - before).take(120).collect();
+        let underline = format!("{}{}", " ".repeat(before), "^".repeat(error.length.clamp(1, 60)));
+        anyhow!("--stop-when: {error}\n  {quoted}\n  {underline}")
     })
 }
 
-/// The exit code: whether every expectation was met and no property violated, unless a violation is expected. Failures go to
-/// standard error when the summary is not on standard output.
+/// Returns the exit code: 1 if an expectation is unmet, 3 if safety or liveness was violated unexpectedly, and otherwise 0. Failures are also printed to standard error unless the text summary goes to standard output.
 fn exit_code(options: &Options, report: &Report, is_stalled: bool) -> ExitCode {
-    let mut violations = report.claims.iter().filter(|claim| released_name(&claim.name) == "control.broken");
-    let is_expected = violations.any(|claim| claim.bounds.min > Some(0.0));
-    let is_broken = (report.broken.is_some() || is_stalled) && !is_expected;
+    let mut violations = report.claims.iter().filter(|expectation| released_name(&expectation.name) == "control.broken");
+    let is_expected = violations.any(|expectation| expectation.bounds.min > Some(0.0));
+    let is_violated = (report.broken.is_some() || is_stalled) && !is_expected;
     if options.format != Format::Text || options.output.is_some() {
-        for claim in report.claims.iter().filter(|claim| !claim.is_met()) {
-            output::eprint_line(format_args!("unmet: {claim}"));
+        for expectation in report.claims.iter().filter(|expectation| !expectation.is_met()) {
+            output::eprint_line(format_args!("unmet: {expectation}"));
         }
         match report.broken {
-            _ if !is_broken => {}
+            _ if !is_violated => {}
             Some(violation) => {
                 output::eprint_line(format_args!("safety violated: {}", invariant_name(violation.invariant)))
             }
             None => output::eprint_line("liveness violated: no progress"),
         }
     }
-    match (report.is_met(), is_broken) {
+    match (report.is_met(), is_violated) {
         (false, _) => ExitCode::FAILURE,
         (true, true) => ExitCode::from(super::EXIT_NO),
         (true, false) => ExitCode::SUCCESS,

@@ -1,4 +1,4 @@
-//! Script files as policies, and what scripts print.
+//! Loads Rhai script files as policies, and displays the output of their `print` and `debug` calls.
 
 use super::{input, output};
 use anyhow::{Context as _, Result};
@@ -8,7 +8,7 @@ use switchyard::scenario::Scenario;
 use switchyard::script::{PrintedLine, Role, Script, sliders};
 use switchyard::world::World;
 
-/// Steps between 2 looks at whether a run has printed all that is kept.
+/// The number of steps between checks of whether the script output has reached its limit.
 const STEPS: u64 = 20_000;
 
 /// A script file that replaces a policy.
@@ -18,7 +18,7 @@ pub struct ScriptFile {
     script: Script,
     pub name: String,
     pub policy_path: String,
-    /// The policy, as the value of `path`.
+    /// The policy as JSON, to be assigned to `policy_path`.
     pub policy: String,
 }
 
@@ -41,19 +41,19 @@ impl ScriptFile {
             .map_err(|error| format!("{error:#}"))
     }
 
-    /// The file that an override such as `policies.queue=mine.rhai` names, with the text that `read` gives for its name.
+    /// Loads the script file named by an override such as `policies.queue=mine.rhai`, using `read` to get its text. Returns `None` if the override names no script file.
     pub fn from_override(path: &str, value: &str, read: impl FnOnce(&str) -> Result<String>) -> Result<Option<Self>> {
         let name = serde_json::from_str(value).unwrap_or_else(|_| value.trim().trim_matches('\'').to_owned());
         let role = path.strip_prefix("policies.").and_then(Role::of_key).filter(|_| name.ends_with(".rhai"));
         role.map(|role| Self::new(role, &name, &read(&name)?)).transpose()
     }
 
-    /// What else the script needs in order to be called.
+    /// Returns the additional override, if any, without which the script would never be called.
     pub fn required_override(&self) -> Option<(&'static str, &'static str)> {
         switchyard::scenario::Policies::script_override(self.role)
     }
 
-    /// The overrides of `--script`. What a scenario expects is about its own policies, and is dropped.
+    /// Returns the overrides that `--script` implies. They clear the scenario's expectations, which apply only to its original policies.
     pub fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
         [(&*self.policy_path, &*self.policy), ("expect", "{}")].into_iter().chain(self.required_override())
     }
@@ -69,11 +69,11 @@ pub fn inline_script_files(setting: &mut Setting, mut read: impl FnMut(&str) -> 
     Ok(())
 }
 
-/// A note for each file of `--script` that none of the scenarios runs.
+/// Returns a note for each `--script` file that none of the `scenarios` uses.
 pub fn unused_notes<'a>(files: &[ScriptFile], scenarios: impl Iterator<Item = &'a Scenario> + Clone) -> Vec<String> {
     let is_replaced = |file: &&ScriptFile| {
-        let mut in_force = scenarios.clone().filter_map(|scenario| scenario.policies.script(file.role));
-        in_force.all(|script| script.source() != file.script.source())
+        let mut active_scripts = scenarios.clone().filter_map(|scenario| scenario.policies.script(file.role));
+        active_scripts.all(|script| script.source() != file.script.source())
     };
     let note = |file: &ScriptFile| {
         let family = file.role.key();
@@ -100,7 +100,7 @@ pub fn show_output(world: &World, lane: Option<&str>) {
     }
 }
 
-/// The same for the first seed of each lane. A race keeps no worlds, so a lane that may print is run once more.
+/// Prints the script output of each compared variant (lane) under its first seed. A race does not retain its simulations, so each lane that may print is run an extra time.
 pub fn show_output_of_lanes(lanes: &[LaneConfig]) -> Result<()> {
     for lane in lanes.iter().filter(|lane| may_print(&lane.config.scenario)) {
         let mut world = World::from_config(&lane.config)?;
@@ -110,7 +110,7 @@ pub fn show_output_of_lanes(lanes: &[LaneConfig]) -> Result<()> {
     Ok(())
 }
 
-/// The note of a command that has too many runs to show what they print.
+/// Returns a note that script output is suppressed, if any scenario may print. Used by commands with too many runs to show it.
 pub fn silenced_note<'a>(mut scenarios: impl Iterator<Item = &'a Scenario>) -> Option<String> {
     scenarios.any(may_print).then(|| "print and debug show nothing in a sweep: use switchyard run".to_owned())
 }

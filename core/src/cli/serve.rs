@@ -1,5 +1,4 @@
-//! `serve`: the site on loopback, and one thing opened in it. Nothing is written, and no address but the site's and those of
-//! [`subject`] leads to a file.
+//! `switchyard serve`: serves the website on the loopback interface, optionally opening a file, link or built-in scenario in it. The server writes nothing, and exposes only the site's files and those of the [`subject`].
 
 mod subject;
 mod files;
@@ -14,11 +13,11 @@ use std::{env, thread};
 use subject::Subject;
 use switchyard_serve::{Server, listen, open_browser, uncached_site_file};
 
-/// What a browser keeps, such as saved runs, belongs to a port. So the same one is taken whenever it is free.
-const USUAL_PORT: u16 = 8080;
+/// The port used whenever it is free. A stable port matters because browser storage, such as saved runs, is tied to it.
+/*>>DEFAULT_PORT*/ const USUAL_PORT: u16 = 8080;
 const SITE_VARIABLE: &str = "SWITCHYARD_SITE_DIR";
-/// Where the site is, from the program's folder: in the archive; as pip installs it; and as `pip --user` does on Windows.
-const BESIDE: [&str; 3] = ["site", "../share/switchyard/site", "../../share/switchyard/site"];
+/// The possible locations of the site, relative to the executable's folder: in the release archive, in a pip installation, and in a `pip --user` installation on Windows.
+/*>>SITE_LOCATIONS*/ const BESIDE: [&str; 3] = ["site", "../share/switchyard/site", "../../share/switchyard/site"];
 
 #[derive(Args)]
 pub struct Options {
@@ -35,7 +34,7 @@ pub struct Options {
     site: Option<PathBuf>,
 }
 
-/// Ends only with the process.
+/// Serves the site until the process is terminated. Returns only on a startup error.
 pub fn serve(options: &Options) -> Result<ExitCode> {
     let subject = options.file.as_deref().map_or(Ok(Subject::Page(String::new())), Subject::named)?;
     let site = find_site(options.site.clone())?;
@@ -55,19 +54,19 @@ pub fn serve(options: &Options) -> Result<ExitCode> {
     }
 }
 
-fn find_site(named: Option<PathBuf>) -> Result<PathBuf> {
+fn find_site(explicit_folder: Option<PathBuf>) -> Result<PathBuf> {
     let is_site = |folder: &Path| folder.join("play/index.html").is_file();
-    if let Some(folder) = named.or_else(|| env::var_os(SITE_VARIABLE).filter(|it| !it.is_empty()).map(PathBuf::from)) {
+    if let Some(folder) = explicit_folder.or_else(|| env::var_os(SITE_VARIABLE).filter(|value| !value.is_empty()).map(PathBuf::from)) {
         ensure!(is_site(&folder), "{} is not the site: it has no play/index.html\n{}", folder.display(), advice());
         return Ok(folder);
     }
-    // pipx and uv put a link to the program on the PATH.
-    let program = env::current_exe().and_then(|it| it.canonicalize()).context("this program cannot find its folder")?;
-    let mut beside = BESIDE.iter().map(|path| program.with_file_name(path));
-    beside.find(|folder| is_site(folder)).with_context(|| format!("no site came with this program\n{}", advice()))
+    // Resolve symbolic links, because pipx and uv put a link to the program on the `PATH`.
+    let program = env::current_exe().and_then(|path| path.canonicalize()).context("this program cannot find its folder")?;
+    let mut candidates = BESIDE.iter().map(|path| program.with_file_name(path));
+    candidates.find(|folder| is_site(folder)).with_context(|| format!("no site came with this program\n{}", advice()))
 }
 
-/// Where to get a site. A build knows addresses only from its settings.
+/// Returns advice on where to get the site. URLs are included only if they were set at build time.
 fn advice() -> String {
     let setting = |value: Option<&'static str>| value.filter(|address| !address.is_empty());
     let lines = [

@@ -1,6 +1,6 @@
-//! The database of runs and sweeps: one file of SQLite, whose format has a version.
+//! The database of runs and sweeps: a single SQLite file with a versioned schema.
 //!
-//! It is written through a write-ahead log, in transactions: readers do not wait, and a kill loses the last batch at most.
+//! Writes use transactions and a write-ahead log, so readers never wait and a killed process loses at most its last batch.
 
 mod insert;
 mod writer;
@@ -17,31 +17,31 @@ use std::path::Path;
 use std::time::Duration;
 use switchyard::export::database::{APPLICATION, MIGRATIONS, Table};
 
-/// How long a writer waits for another.
+/// The maximum time that a writer waits for another writer's lock.
 const BUSY_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Opens a database to be written, and makes it if there is none.
+/// Opens a database for writing, creating it if necessary.
 pub fn create(file: &Path) -> Result<Connection> {
     guard::protect(file, Role::Database);
-    let opened = || -> Result<Connection> {
+    let try_open = || -> Result<Connection> {
         let mut db = connect(file, OpenFlags::SQLITE_OPEN_CREATE)?;
-        // First, so that a file of another program stays as it is.
+        // Check the version first, so that another program's database is left unmodified.
         version(&db, &MIGRATIONS)?;
         enable_wal(&db)?;
         migrate(&mut db, &MIGRATIONS)?;
         if db.pragma_query_value(None, "application_id", |row| row.get::<_, i32>(0))? == 0 {
-            // It was restored from a dump.
+            // The database was restored from an SQL dump, which omits the header fields.
             db.execute_batch(&format!("BEGIN IMMEDIATE; {}; COMMIT", header(MIGRATIONS.len())))?;
         }
         Ok(db)
     };
-    opened().with_context(|| file.display().to_string())
+    try_open().with_context(|| file.display().to_string())
 }
 
-/// Opens a database that exists. One in a folder that cannot be written is opened for reading only.
+/// Opens an existing database. It is opened read-only if its folder is not writable.
 pub fn open(file: &Path) -> Result<Connection> {
     guard::protect(file, Role::Database);
-    let opened = || -> Result<Connection> {
+    let try_open = || -> Result<Connection> {
         ensure!(file.is_file(), "there is no such file");
         let mut db = match connect(file, OpenFlags::empty()) {
             Err(error) if is_wal_missing(&error) => open_immutable(file)?,
@@ -54,7 +54,7 @@ pub fn open(file: &Path) -> Result<Connection> {
         migrate(&mut db, &MIGRATIONS)?;
         Ok(db)
     };
-    opened().with_context(|| file.display().to_string())
+    try_open().with_context(|| file.display().to_string())
 }
 
 fn connect(file: &Path, flags: OpenFlags) -> Result<Connection> {
@@ -62,18 +62,18 @@ fn connect(file: &Path, flags: OpenFlags) -> Result<Connection> {
     // An absolute path is never one of SQLite's special names, such as `:memory:`.
     let db = Connection::open_with_flags(std::path::absolute(file)?, flags)?;
     db.busy_timeout(BUSY_TIMEOUT)?;
-    // A check of the run's number for each row is a search for each row.
+    // Foreign keys are off, because checking the run number would cost a lookup for every row.
     db.execute_batch("PRAGMA foreign_keys = OFF; PRAGMA synchronous = NORMAL")?;
     Ok(db)
 }
 
-/// Even a reader makes the files of the write-ahead log.
+/// Returns whether `error` suggests that the write-ahead log's files could not be created, which even a reader has to do.
 fn is_wal_missing(error: &anyhow::Error) -> bool {
     let code = error.downcast_ref().and_then(rusqlite::Error::sqlite_error_code);
     matches!(code, Some(ErrorCode::ReadOnly | ErrorCode::CannotOpen))
 }
 
-/// Reads the file alone, without log and locks. No program writes it: that one would have made the log.
+/// Opens the database read-only, without its write-ahead log or locks. This is safe because an active writer would have created the log.
 fn open_immutable(file: &Path) -> Result<Connection> {
     let file = fs::canonicalize(file)?;
     let mut log = file.clone().into_os_string();
@@ -88,50 +88,50 @@ fn open_immutable(file: &Path) -> Result<Connection> {
     Ok(Connection::open_with_flags(format!("file:{escaped}?immutable=1"), flags)?)
 }
 
-/// SQLite does not wait for the lock that this takes, and runs that start together all ask for it.
+/// Enables the write-ahead log, retrying while the database is busy. SQLite does not wait for the lock that this needs, and runs that start together all request it.
 fn enable_wal(db: &Connection) -> Result<()> {
     const PAUSE: Duration = Duration::from_millis(20);
     for _ in 0..BUSY_TIMEOUT.as_millis() / PAUSE.as_millis() {
         match db.pragma_update(None, "journal_mode", "WAL") {
             Err(error) if error.sqlite_error_code() == Some(ErrorCode::DatabaseBusy) => std::thread::sleep(PAUSE),
-            done => return Ok(done?),
+            result => return Ok(result?),
         }
     }
     bail!("it is locked by another program")
 }
 
-/// The version of the file's format; 0 for an empty file.
-fn version(db: &Connection, steps: &[&str]) -> Result<usize> {
+/// Returns the schema version of the database, or 0 if it is empty.
+fn version(db: &Connection, migrations: &[&str]) -> Result<usize> {
     let header = "SELECT *, (SELECT count(*) FROM sqlite_schema) FROM pragma_application_id, pragma_user_version";
     let (application, version, tables): (i32, i32, i64) = db.query_row(header, [], |row| row.try_into())?;
     if (application, version, tables) == (0, 0, 0) {
         return Ok(0);
     }
-    // What `.dump` of sqlite3 writes has the tables and not the header. A later step has to tell its dumps from these.
+    // The output of sqlite3's `.dump` has the tables but not the header. A future migration must distinguish its dumps from these version 1 dumps.
     if (application, version) == (0, 0) && Table::all().all(|table| db.table_exists(None, table.name()) == Ok(true)) {
         return Ok(1);
     }
     ensure!(application == APPLICATION && version > 0, "this is a database of another program");
-    let known = steps.len();
+    let latest_version = migrations.len();
     ensure!(
-        version as usize <= known,
-        "its format has version {version}, and this program reads up to {known}: use a newer switchyard"
+        version as usize <= latest_version,
+        "its format has version {version}, and this program reads up to {latest_version}: use a newer switchyard"
     );
     Ok(version as usize)
 }
 
-/// Takes the steps that the file lacks: all of them, or none.
-fn migrate(db: &mut Connection, steps: &[&str]) -> Result<()> {
-    if version(db, steps)? == steps.len() {
+/// Applies all missing migrations in one transaction.
+fn migrate(db: &mut Connection, migrations: &[&str]) -> Result<()> {
+    if version(db, migrations)? == migrations.len() {
         return Ok(());
     }
-    let change = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
-    // Asked again under the lock: another process may have been quicker.
-    for step in &steps[version(&change, steps)?..] {
-        change.execute_batch(step)?;
+    let transaction = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
+    // Read the version again under the lock, because another process may have migrated meanwhile.
+    for migration in &migrations[version(&transaction, migrations)?..] {
+        transaction.execute_batch(migration)?;
     }
-    change.execute_batch(&header(steps.len()))?;
-    Ok(change.commit()?)
+    transaction.execute_batch(&header(migrations.len()))?;
+    Ok(transaction.commit()?)
 }
 
 fn header(version: usize) -> String {
@@ -159,24 +159,24 @@ mod tests {
     }
 
     #[test]
-    fn a_second_step_is_taken_once_and_leaves_the_rows_whole() {
+    fn migration_is_applied_once_and_preserves_rows() {
         let old = version_1();
         let mut db = version_1();
-        let steps = [MIGRATIONS[0], RENAME];
+        let migrations = [MIGRATIONS[0], RENAME];
         for _ in 0..2 {
-            migrate(&mut db, &steps).unwrap();
+            migrate(&mut db, &migrations).unwrap();
         }
-        assert_eq!(version(&db, &steps).unwrap(), 2);
+        assert_eq!(version(&db, &migrations).unwrap(), 2);
         for query in ["SELECT * FROM tasks", "SELECT * FROM documents", "SELECT * FROM trials"] {
             assert!(!rows(&old, query).is_empty(), "{query}");
             assert!(rows(&db, query) == rows(&old, query), "{query}");
         }
         assert_eq!(rows(&db, "SELECT * FROM runs"), rows(&old, "SELECT *, 'migrated' FROM runs"));
-        assert!(version(&db, &steps[..1]).unwrap_err().to_string().contains("use a newer switchyard"));
+        assert!(version(&db, &migrations[..1]).unwrap_err().to_string().contains("use a newer switchyard"));
     }
 
     #[test]
-    fn a_step_that_fails_undoes_those_before_it() {
+    fn failed_migration_rolls_back_earlier_migrations() {
         let old = version_1();
         let mut db = version_1();
         let error =

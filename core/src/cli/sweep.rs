@@ -1,7 +1,6 @@
-//! `switchyard sweep`: settings × seeds, on all cores or in parts on a cluster; `switchyard merge` joins the parts.
+//! `switchyard sweep`: runs every combination of settings and seeds, on all cores or split into parts on a cluster. `switchyard merge` joins the parts.
 //!
-//! A trial is one setting under one seed. It is a pure function of both, and the database keeps it under both. So it does not
-//! matter where, when or how often a trial ran: the result is computed from the trials in the order of their seeds.
+//! A trial is one run of one setting with one seed. Its result is a pure function of that pair, which is also its key in the database. So it does not matter where, when or how often a trial ran: the sweep's result is computed from the trials in seed order.
 
 mod chart;
 mod conclusion;
@@ -29,7 +28,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use trials::Trials;
 
-/// Kubernetes takes no more in an indexed Job that counts failures for each index.
+/// The maximum number of parts, which is Kubernetes' limit for an indexed Job that counts failures per index.
 const PARTS_MAX: u32 = 100_000;
 
 #[derive(Args)]
@@ -103,10 +102,10 @@ enum Format {
     TrialsCsv,
 }
 
-/// Every `of`th seed, with all its settings.
+/// One shard of a sweep: every `part_count`th seed, with all settings.
 #[derive(Clone, Copy)]
 struct Part {
-    /// From 1 to `of`.
+    /// The part's number, from 1 to `part_count`.
     number: u32,
     part_count: u32,
 }
@@ -136,17 +135,17 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     }
     output::note_extension(options.output.as_deref(), &options.format);
     let file = options.database();
-    let named = || file.display().to_string();
+    let file_name = || file.display().to_string();
     let mut db = store::create(&file)?;
-    stored::note_other_versions(&db, &sweep.design, &sweep.scenario).with_context(named)?;
+    stored::note_other_versions(&db, &sweep.design, &sweep.scenario).with_context(file_name)?;
     if options.on == Some(Cluster::Slurm) && !slurm::advance_job(&sweep, &mut db, options)? {
         return Ok(ExitCode::SUCCESS);
     }
-    let mut trials = Trials::load(&mut db, &sweep.design, &sweep.scenario).with_context(named)?;
-    let ran = work::run(&sweep, &mut trials, &mut db, options.part, threads).with_context(named)?;
-    output::eprint_line(format_args!("ran {ran} trials, stored in {}", file.display()));
+    let mut trials = Trials::load(&mut db, &sweep.design, &sweep.scenario).with_context(file_name)?;
+    let trial_count = work::run(&sweep, &mut trials, &mut db, options.part, threads).with_context(file_name)?;
+    output::eprint_line(format_args!("ran {trial_count} trials, stored in {}", file.display()));
     if options.part.is_some() {
-        // Claims are judged with the whole: to a cluster, a part that fails is one to be done again.
+        // Expectations are checked only for the complete sweep, because a cluster would retry a part that exits with a failure.
         return Ok(ExitCode::SUCCESS);
     }
     let expectations = if options.no_expect { Expectations::Optional } else { Expectations::Required };
@@ -154,19 +153,19 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     if options.percentiles {
         conclusion.add_percentiles(&trials);
     }
-    conclusion.save(&mut db, trials.sweep_number).with_context(named)?;
+    conclusion.save(&mut db, trials.sweep_number).with_context(file_name)?;
     let plan = options.plan.to_string_lossy();
-    let made_by = MadeBy::of_plan(&plan).with_columns(&options.columns);
-    let signed = |table: String| -> Result<String> {
-        let mut signed = Vec::new();
-        made_by.in_csv(&mut signed)?.write_all(table.as_bytes())?;
-        Ok(String::from_utf8(signed)?)
+    let provenance = MadeBy::of_plan(&plan).with_columns(&options.columns);
+    let add_provenance = |table: String| -> Result<String> {
+        let mut buffer = Vec::new();
+        provenance.in_csv(&mut buffer)?.write_all(table.as_bytes())?;
+        Ok(String::from_utf8(buffer)?)
     };
     let text = match options.format {
         Format::Text => output::escape_controls(&report::text(&conclusion)),
-        Format::Csv => signed(report::csv(&conclusion)?)?,
+        Format::Csv => add_provenance(report::csv(&conclusion)?)?,
         Format::Json => output::json(&WithNotes { result: &conclusion, notes: &sweep.notes })? + "\n",
-        Format::TrialsCsv => signed(report::trials_csv(&conclusion, &trials)?)?,
+        Format::TrialsCsv => add_provenance(report::trials_csv(&conclusion, &trials)?)?,
     };
     output::write(options.output.as_deref(), &text)?;
     if let Some(file) = &options.chart {
@@ -187,9 +186,9 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
 
 impl Options {
     fn database(&self) -> PathBuf {
-        let ending = self
+        let extension = self
             .part
             .map_or_else(|| "db".to_owned(), |Part { number, part_count }| format!("{number}-of-{part_count}.db"));
-        self.store.clone().unwrap_or_else(|| self.plan.with_extension(ending))
+        self.store.clone().unwrap_or_else(|| self.plan.with_extension(extension))
     }
 }

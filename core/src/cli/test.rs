@@ -1,6 +1,6 @@
-//! `switchyard test`: a program as the nodes of a distributed system, under the workloads of Maelstrom and with its exit codes.
+//! `switchyard test`: runs a user's program as the nodes of a distributed system, with the workloads and exit codes of Maelstrom, Jepsen's test workbench.
 //!
-//! The host is [`switchyard::lab::workbench`]. This module adds what that must not know: processes, files and the wall clock.
+//! The test harness is [`switchyard::lab::workbench`]. This module adds what the harness must not depend on: processes, files and the wall clock.
 
 mod log;
 mod process;
@@ -50,7 +50,7 @@ pub fn test(options: &Options) -> ExitCode {
     }))
 }
 
-/// A script has its own faults, so it needs only 1 of a challenge's tests: that with the thresholds, if it has no faults.
+/// Returns the tests to run and the `--replay` script, if any. A script brings its own faults, so only one of a challenge's tests is kept: the last if the script has faults, and otherwise the first, which has the thresholds.
 fn plan(options: &Options) -> Result<(Vec<Test>, Option<Script>)> {
     let mut tests = options.tests()?;
     let Some(file) = &options.replay else { return Ok((tests, None)) };
@@ -81,12 +81,12 @@ fn run(options: &Options, tests: &[Test], script: Option<&Script>) -> Result<u8>
     Ok(code)
 }
 
-/// Stops at the first run that is not valid. `folder` is for the first run.
+/// Runs every test with every seed, stopping at the first run that is not valid, and returns the exit code. `folder` receives the first run's files.
 fn run_all(session: &mut Session, tests: &[Test], script: Option<&Script>, folder: RunFolder) -> Result<u8> {
     let options = session.options;
     let mut first = Some(folder);
     let create = || RunFolder::create(&options.store, tests[0].workload.name());
-    for (test, offset) in (0..options.test_count.get()).flat_map(|offset| tests.iter().map(move |it| (it, offset))) {
+    for (test, offset) in (0..options.test_count.get()).flat_map(|offset| tests.iter().map(move |test| (test, offset))) {
         let folder = first.take().map_or_else(create, Ok)?;
         let seed = options.seed.wrapping_add(offset);
         let code = match (options.hunt, script) {
@@ -106,99 +106,99 @@ fn run_all(session: &mut Session, tests: &[Test], script: Option<&Script>, folde
     Ok(VALID)
 }
 
-/// This command line, with a script in place of its seeds.
+/// Returns the current command line with `--seed` and `--hunt` replaced by `--replay` of `script`.
 fn replay_command(script: &Path) -> String {
-    let quoted = |word: String| {
-        if word.chars().all(|it| it.is_alphanumeric() || "-_./=,:".contains(it)) && !word.is_empty() {
-            word
+    let quoted = |arg: String| {
+        if arg.chars().all(|ch| ch.is_alphanumeric() || "-_./=,:".contains(ch)) && !arg.is_empty() {
+            arg
         } else {
-            format!("'{}'", word.replace('\'', r"'\''"))
+            format!("'{}'", arg.replace('\'', r"'\''"))
         }
     };
-    let mut words = std::env::args_os().map(|word| word.to_string_lossy().into_owned());
-    let mut kept = Vec::new();
-    while let Some(word) = words.next().filter(|word| word != "--") {
-        match word.as_str() {
-            "--hunt" | "--seed" => drop(words.next()),
-            _ if word.starts_with("--hunt=") || word.starts_with("--seed=") => {}
-            _ => kept.push(word),
+    let mut args = std::env::args_os().map(|arg| arg.to_string_lossy().into_owned());
+    let mut replay_args = Vec::new();
+    while let Some(arg) = args.next().filter(|arg| arg != "--") {
+        match arg.as_str() {
+            "--hunt" | "--seed" => drop(args.next()),
+            _ if arg.starts_with("--hunt=") || arg.starts_with("--seed=") => {}
+            _ => replay_args.push(arg),
         }
     }
-    let mut rest = words.peekable();
-    kept.extend(["--replay".to_owned(), script.display().to_string()]);
-    kept.extend(rest.peek().map(|_| "--".to_owned()));
-    kept.into_iter().chain(rest).map(quoted).collect::<Vec<_>>().join(" ")
+    let mut rest = args.peekable();
+    replay_args.extend(["--replay".to_owned(), script.display().to_string()]);
+    replay_args.extend(rest.peek().map(|_| "--".to_owned()));
+    replay_args.into_iter().chain(rest).map(quoted).collect::<Vec<_>>().join(" ")
 }
 
 struct Session<'o> {
     options: &'o Options,
     runner: ProgramRunner,
     rules: Rules,
-    /// What was printed about the present run.
+    /// The console output of the current run.
     console: String,
-    /// For `--json`: each run that was kept.
+    /// The `--json` report of each saved run.
     reports: Vec<Value>,
 }
 
 impl Session<'_> {
-    fn single(&mut self, test: &Test, script: &Script, folder: &RunFolder) -> Result<u8> {
-        let began = Stopwatch::start();
-        let played = self.play((test, script), folder, true)?;
-        self.conclude(&played, &began, folder)
+    /*>>run_single*/ fn single(&mut self, test: &Test, script: &Script, folder: &RunFolder) -> Result<u8> {
+        let stopwatch = Stopwatch::start();
+        let outcome = self.play((test, script), folder, true)?;
+        self.conclude(&outcome, &stopwatch, folder)
     }
 
-    /// Without a catch, the last seed is the run that is kept.
+    /// Tries up to `count` seeds and shrinks the first invalid run. If none is invalid, the last run is saved.
     fn search_seeds(&mut self, test: &Test, count: u64, folder: &RunFolder) -> Result<u8> {
-        let began = Stopwatch::start();
+        let stopwatch = Stopwatch::start();
         let mut tried = 0;
-        let (played, verdict) = loop {
+        let (outcome, verdict) = loop {
             let script = Script::draw(test, self.options.seed.wrapping_add(tried));
-            let played = self.play((test, &script), folder, tried == 0)?;
+            let outcome = self.play((test, &script), folder, tried == 0)?;
             tried += 1;
-            let verdict = played.crash.is_none().then(|| played.run.judge());
-            let is_invalid = |verdict: &Verdict| verdict.reason(self.rules).is_some_and(|it| it.holds == Holds::No);
+            let verdict = outcome.crash.is_none().then(|| outcome.run.judge());
+            let is_invalid = |verdict: &Verdict| verdict.reason(self.rules).is_some_and(|reason| reason.holds == Holds::No);
             match verdict {
-                Some(verdict) if is_invalid(&verdict) => break (played, verdict),
+                Some(verdict) if is_invalid(&verdict) => break (outcome, verdict),
                 Some(_) if tried < count => {}
                 Some(_) => {
                     self.print(&format!("No invalid run among {count} seeds. The last one follows."))?;
-                    return self.conclude(&played, &began, folder);
+                    return self.conclude(&outcome, &stopwatch, folder);
                 }
-                None => return self.conclude(&played, &began, folder),
+                None => return self.conclude(&outcome, &stopwatch, folder),
             }
         };
-        let seed = played.run.script.seed;
-        let size = played.run.script.size_text();
+        let seed = outcome.run.script.seed;
+        let size = outcome.run.script.size_text();
         self.print(&format!("Found with seed {seed}, which has {size}."))?;
-        if self.runner.clock == Clock::Real || played.divergence.is_some() {
+        if self.runner.clock == Clock::Real || outcome.divergence.is_some() {
             self.print("It is not shrunk, since its runs cannot be repeated.")?;
-            return self.conclude(&played, &began, folder);
+            return self.conclude(&outcome, &stopwatch, folder);
         }
         let mut trial = |script: &Script| self.runner.run_once(test, script, None).expect("no file is written").run;
-        let (small, _) = shrink(played.run, verdict, self.rules, &mut trial);
-        let size = small.script.size_text();
+        let (shrunk, _) = shrink(outcome.run, verdict, self.rules, &mut trial);
+        let size = shrunk.script.size_text();
         let file = folder.path().join("script.json");
         self.print(&format!("Shrunk to {size}. To run it again: {}", replay_command(&file)))?;
-        let played = self.play((test, &small.script), folder, true)?;
-        self.conclude(&played, &began, folder)
+        let outcome = self.play((test, &shrunk.script), folder, true)?;
+        self.conclude(&outcome, &stopwatch, folder)
     }
 
-    fn play(&mut self, run: (&Test, &Script), folder: &RunFolder, twice: bool) -> Result<ProcessRun> {
-        self.runner.play(run, Some(&folder.logs_path()), twice, &mut |why| {
-            let note = output::escape_controls(&format!("note: falling back to real time, because {why}"));
+    fn play(&mut self, run: (&Test, &Script), folder: &RunFolder, check_determinism: bool) -> Result<ProcessRun> {
+        self.runner.play(run, Some(&folder.logs_path()), check_determinism, &mut |reason| {
+            let note = output::escape_controls(&format!("note: falling back to real time, because {reason}"));
             output::eprint_line(&note);
             self.console += &(note + "\n");
         })
     }
 
-    /// Tells the verdict, keeps the files, and returns the exit code.
-    fn conclude(&mut self, played: &ProcessRun, began: &Stopwatch, folder: &RunFolder) -> Result<u8> {
-        let ProcessRun { run, crash, notes, .. } = played;
+    /// Prints the verdict, saves the run's files and returns the exit code.
+    fn conclude(&mut self, outcome: &ProcessRun, stopwatch: &Stopwatch, folder: &RunFolder) -> Result<u8> {
+        let ProcessRun { run, crash, notes, .. } = outcome;
         if self.options.log_net_send {
             run.message_lines().for_each(|line| output::eprint_line(output::escape_controls(&line)));
         }
         notes.iter().for_each(|note| self.eprint(&format!("note: {note}")));
-        let clock = self.clock_summary(played, began);
+        let clock = self.clock_summary(outcome, stopwatch);
         let path = folder.path();
         let mut report = json!({
             "workload": run.test.workload.name(),
@@ -213,9 +213,9 @@ impl Session<'_> {
             self.eprint(&format!("error: {crash}\n{clock}\nLogs and history: {}", path.display()));
             return folder.save(run, None, &self.console).map(|()| CRASH);
         }
-        let judging = Stopwatch::start();
+        let judge_stopwatch = Stopwatch::start();
         let verdict = run.judge();
-        let judged = format!("Judged in {:.2} s. Results: {}", judging.elapsed().as_secs_f64(), path.display());
+        let timing_line = format!("Judged in {:.2} s. Results: {}", judge_stopwatch.elapsed().as_secs_f64(), path.display());
         let [lenient, strict] = [Rules::Maelstrom, Rules::Strict].map(|rules| verdict.sentence(rules));
         let holds = |rules| verdict.reason(rules).map_or(Holds::Yes, |reason| reason.holds);
         for (name, rules) in [("maelstrom", Rules::Maelstrom), ("strict", Rules::Strict)] {
@@ -230,7 +230,7 @@ impl Session<'_> {
             (true, _) => vec![lenient, format!("Strictly, {}", uncapitalised(&strict))],
             (false, rules) => vec![verdict.sentence(rules)],
         };
-        self.print(&[lines, verdict.hints.clone(), verdict.facts.clone(), vec![clock, judged]].concat().join("\n"))?;
+        self.print(&[lines, verdict.hints.clone(), verdict.facts.clone(), vec![clock, timing_line]].concat().join("\n"))?;
         let reason = verdict.reason(if differ { Rules::Strict } else { self.rules });
         folder.save(run, Some((&verdict, reason)), &std::mem::take(&mut self.console))?;
         Ok(match holds(self.rules) {
@@ -240,16 +240,16 @@ impl Session<'_> {
         })
     }
 
-    fn clock_summary(&self, played: &ProcessRun, began: &Stopwatch) -> String {
-        let seed = played.run.script.seed;
-        let simulated = played.run.ended_at.as_secs_f64();
-        let real = began.elapsed().as_secs_f64();
+    fn clock_summary(&self, outcome: &ProcessRun, stopwatch: &Stopwatch) -> String {
+        let seed = outcome.run.script.seed;
+        let simulated = outcome.run.ended_at.as_secs_f64();
+        let real = stopwatch.elapsed().as_secs_f64();
         let virtual_time = format!("Virtual time, seed {seed}: {simulated:.1} s, after {real:.1} s of real time.");
-        match &played.divergence {
+        match &outcome.divergence {
             _ if self.runner.clock == Clock::Real => {
                 format!("Real time, seed {seed}: the run cannot be repeated exactly.")
             }
-            Some(parting) => format!("{virtual_time} The run cannot be repeated: {parting}"),
+            Some(divergence) => format!("{virtual_time} The run cannot be repeated: {divergence}"),
             None => virtual_time,
         }
     }
@@ -271,7 +271,7 @@ impl Session<'_> {
     }
 }
 
-/// For a sentence that begins with an ASCII letter.
+/// Lowercases the first character of `sentence`, which must be ASCII.
 fn uncapitalised(sentence: &str) -> String {
     sentence[..1].to_ascii_lowercase() + &sentence[1..]
 }

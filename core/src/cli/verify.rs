@@ -22,23 +22,23 @@ pub struct Options {
     json: bool,
 }
 
-/// What a code or a link has achieved.
+/// The result of verifying a completion code or a link.
 #[derive(Default, Serialize)]
 struct Report {
     exercise: String,
     solved: bool,
-    /// The id in the code.
+    /// The student ID embedded in the code.
     student: Option<String>,
     goals: Vec<GoalResult>,
     inputs: Vec<Step>,
     note: Option<&'static str>,
-    /// What a link has earned.
+    /// The completion code earned by a link that solves the exercise.
     code: Option<String>,
 }
 
 #[derive(Serialize)]
 struct GoalResult {
-    /// `reach`, `never` or `end`.
+    /// The kind of goal: `reach`, `never` or `end`.
     kind: &'static str,
     condition: String,
     met: bool,
@@ -47,22 +47,22 @@ struct GoalResult {
 
 pub fn verify(options: &Options) -> Result<ExitCode> {
     let text = options.code.trim();
-    let own = options.exercise.as_deref().map(read_assignment).transpose()?;
-    if own.as_ref().is_some_and(|own| own.coding().is_some()) {
+    let custom_exercise = options.exercise.as_deref().map(read_assignment).transpose()?;
+    if custom_exercise.as_ref().is_some_and(|custom_exercise| custom_exercise.coding().is_some()) {
         bail!("a code exercise gives no completion code: use switchyard grade");
     }
-    let report = if link::is_link(text) || text.starts_with('#') { grade_link(text, own) } else { replay(text, own) }?;
+    let report = if link::is_link(text) || text.starts_with('#') { grade_link(text, custom_exercise) } else { replay(text, custom_exercise) }?;
     output::print(&if options.json { output::json(&report)? + "\n" } else { report.text()? })?;
     Ok(if report.solved { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-/// A code that does not solve its exercise is an error.
-fn replay(code: &str, own: Option<Assignment>) -> Result<Report> {
-    if own.is_none() && exercise::name_in(code).and_then(exercise::puzzle::solutions).is_some() {
+/// Replays a completion code. Returns an error if it does not solve its exercise.
+fn replay(code: &str, custom_exercise: Option<Assignment>) -> Result<Report> {
+    if custom_exercise.is_none() && exercise::name_in(code).and_then(exercise::puzzle::solutions).is_some() {
         return Ok(Report { exercise: exercise::puzzle::verify(code)?.to_owned(), solved: true, ..Report::default() });
     }
-    let Solved { exercise, inputs, grade, replayed } = match (&own, exercise::name_in(code)) {
-        (Some(own), _) => own.verify(code).map_err(|refused| explain(refused, own.name()))?,
+    let Solved { exercise, inputs, grade, replayed } = match (&custom_exercise, exercise::name_in(code)) {
+        (Some(custom_exercise), _) => custom_exercise.verify(code).map_err(|rejection| explain(rejection, custom_exercise.name()))?,
         (None, Some(name)) if name.starts_with("own-") => {
             bail!("the code is for a teacher's own exercise: give --exercise")
         }
@@ -80,7 +80,7 @@ fn replay(code: &str, own: Option<Assignment>) -> Result<Report> {
     };
     let student = exercise::student_in(code);
     let goals = goals(&exercise, &grade);
-    let exercise = own.as_ref().map_or(exercise.key, Assignment::name).to_owned();
+    let exercise = custom_exercise.as_ref().map_or(exercise.key, Assignment::name).to_owned();
     Ok(Report { exercise, solved: true, student, goals, inputs, note, code: None })
 }
 
@@ -94,49 +94,49 @@ pub fn read_assignment(source: &str) -> Result<Assignment> {
             Error::msg(message)
         }
     };
-    let read = Assignment::parse(&text).map_err(with_advice).with_context(|| format!("the exercise {source:.60}"))?;
-    // The scenario of a code exercise is complete only with a student's script.
-    if read.coding().is_none() {
-        read.config().notes().iter().for_each(output::note);
+    let assignment = Assignment::parse(&text).map_err(with_advice).with_context(|| format!("the exercise {source:.60}"))?;
+    // Skip the notes for a coding exercise, whose scenario is incomplete without a student's script.
+    if assignment.coding().is_none() {
+        assignment.config().notes().iter().for_each(output::note);
     }
-    Ok(read)
+    Ok(assignment)
 }
 
 /// Grades the run of a link, and gives the completion code if it solves the exercise.
-fn grade_link(text: &str, own: Option<Assignment>) -> Result<Report> {
+fn grade_link(text: &str, custom_exercise: Option<Assignment>) -> Result<Report> {
     let link::RunLink { link, additions, .. } = link::RunLink::decode(text)?;
-    let found = own.or_else(|| Assignment::released(exercise::of_scenario(&link.scenario)?));
-    let found = found.filter(|found| *found.additions() == additions);
-    let Some((exercise, assignment)) = found.and_then(|found| Some((found.exercise_in(&link.scenario)?, found))) else {
+    let candidate = custom_exercise.or_else(|| Assignment::released(exercise::of_scenario(&link.scenario)?));
+    let candidate = candidate.filter(|candidate| *candidate.additions() == additions);
+    let Some((exercise, assignment)) = candidate.and_then(|candidate| Some((candidate.exercise_in(&link.scenario)?, candidate))) else {
         bail!("the link's scenario belongs to no exercise: start from an exercise's own link, and give inputs by hand");
     };
     let exercise = &exercise;
     let grade =
-        exercise.grade_with(&additions, link.inputs()).map_err(|foul| anyhow::anyhow!("{}: {foul}", exercise.key))?;
+        exercise.grade_with(&additions, link.inputs()).map_err(|violation| anyhow::anyhow!("{}: {violation}", exercise.key))?;
     let solved = grade.is_solved(exercise);
-    // The code of a student's own seed needs the student's id, which a link does not have.
+    // A completion code for a per-student seed needs the student's ID, which a link does not contain.
     let earns_code = solved && exercise.scenario.seed == assignment.exercise().scenario.seed;
     let code = earns_code.then(|| assignment.code(link.inputs())).transpose().context("it is solved")?;
     Ok(Report { exercise: exercise.key.to_owned(), solved, goals: goals(exercise, &grade), code, ..Report::default() })
 }
 
-/// Each condition of the exercise with its result.
+/// Returns each goal of `exercise` with its result.
 fn goals(exercise: &Exercise, grade: &Grade) -> Vec<GoalResult> {
     let mut goals = Vec::new();
     let mut add = |kind, condition: &str, met, result| {
         goals.push(GoalResult { kind, condition: condition.to_owned(), met, result });
     };
-    for (place, sentence) in exercise.reach.iter().enumerate() {
-        let at = grade.reached.get(place);
-        add("reach", sentence.text(), at.is_some(), at.map_or("not yet".to_owned(), |at| format!("at {at}")));
+    for (index, condition) in exercise.reach.iter().enumerate() {
+        let at = grade.reached.get(index);
+        add("reach", condition.text(), at.is_some(), at.map_or("not yet".to_owned(), |at| format!("at {at}")));
     }
-    for (place, sentence) in exercise.never.iter().enumerate() {
-        let broken = grade.broken.filter(|(broken, _)| *broken == place);
-        let when = broken.map_or("holds".to_owned(), |(_, at)| format!("violated at {at}"));
-        add("never", sentence.text(), broken.is_none(), when);
+    for (index, condition) in exercise.never.iter().enumerate() {
+        let violation = grade.broken.filter(|(violated_index, _)| *violated_index == index);
+let result = violation.map_or("holds".to_owned(), |(_, at)| format!("violated at {at}"));
+add("never", condition.text(), violation.is_none(), result);
     }
-    for (sentence, &holds) in exercise.end.iter().zip(&grade.end) {
-        add("end", sentence.text(), holds, if holds { "yes" } else { "no" }.to_owned());
+    for (condition, &holds) in exercise.end.iter().zip(&grade.end) {
+        add("end", condition.text(), holds, if holds { "yes" } else { "no" }.to_owned());
     }
     goals
 }
@@ -156,9 +156,9 @@ impl Report {
     }
 }
 
-/// Why a code does not hold for the exercise `expected`, to which every other exercise is unknown.
-pub(super) fn explain(refused: Refused, expected: &str) -> Error {
-    match refused {
+/// Converts the rejection of a code for the exercise `expected` into an error. `Refused::Unknown` here means that the code is for a different exercise.
+pub(super) fn explain(rejection: Refused, expected: &str) -> Error {
+    match rejection {
         Refused::Unknown(name) => anyhow!("the code is for {name}, not for {expected}"),
         other => other.into(),
     }

@@ -1,4 +1,4 @@
-//! The wall clock. It paces what is written and served, and never reaches a run.
+//! The wall clock. It is used to pace output and serving, and never influences a simulation.
 
 #![allow(clippy::disallowed_types)]
 

@@ -17,10 +17,9 @@ use switchyard::clock::{Duration, Time};
 use switchyard::scenario::Scenario;
 use switchyard::world::World;
 
-/// Timestamps in nanoseconds have to fit 63 bits: the year 2200.
+/// The maximum `--start` in Unix seconds, the year 2200. Timestamps in nanoseconds must fit in 63 bits.
 const START_MAX: u64 = 7_258_118_400;
-/// How long ago backfilled samples end. Prometheus drops the samples of its head block, up to 3 hours, that are older than the
-/// end of its newest block on disk. The fourth hour is for a server that was stopped meanwhile.
+/// The age of the newest backfilled sample. Prometheus drops those samples of its head block (up to 3 hours) that are older than the end of its newest block on disk. The fourth hour allows for a server that was stopped meanwhile.
 const BACKFILL_AGE_SECONDS: u64 = 4 * 3_600;
 /// The scrape interval that the dashboard assumes. Many runs are shorter than Prometheus's default of a minute.
 const SCRAPE_INTERVAL: &str = "1s";
@@ -52,19 +51,19 @@ fn parse_speed(text: &str) -> Result<f64, String> {
     speed.ok_or_else(|| "expected a number from 0.001 to 1e9, such as 60".to_owned())
 }
 
-/// Prometheus keeps milliseconds.
+/// Parses a sampling interval, which must be in whole milliseconds because that is Prometheus's resolution.
 fn parse_interval(text: &str) -> Result<Duration, String> {
-    let every = text.parse().ok().filter(|every: &Duration| every.0 > 0 && every.0.is_multiple_of(1_000));
-    every.ok_or_else(|| "expected whole milliseconds, such as 100ms or 15s".to_owned())
+    let interval = text.parse().ok().filter(|interval: &Duration| interval.0 > 0 && interval.0.is_multiple_of(1_000));
+    interval.ok_or_else(|| "expected whole milliseconds, such as 100ms or 15s".to_owned())
 }
 
 impl Options {
-    /// Microseconds since 1970 at the start of the traces of a run that ends at `end`.
+    /// Returns the Unix time in microseconds at which exported traces start, for a run that ends at `end`.
     pub fn epoch(&self, end: Time) -> u64 {
         self.epoch_before(wall_clock::seconds_since_1970(), end)
     }
 
-    /// The same for its metrics.
+    /// Returns the Unix time in microseconds at which backfilled metrics start, for a run that ends at `end`.
     pub fn backfill_epoch(&self, end: Time) -> u64 {
         self.epoch_before(wall_clock::seconds_since_1970().saturating_sub(BACKFILL_AGE_SECONDS), end)
     }
@@ -74,7 +73,7 @@ impl Options {
     }
 }
 
-/// What looks at a run at moments of its own.
+/// A periodic sampler of a run's metrics, for the OpenMetrics export and the live Prometheus endpoint.
 pub struct Monitor {
     /// The labels of `switchyard_run_info`.
     info_labels: String,
@@ -93,7 +92,7 @@ impl Monitor {
         self.history = Some(MetricsHistory::new(options.every));
     }
 
-    /// Waits until the run may go to the next moment at which it is looked at, and tells that moment.
+    /// Returns the simulated time of the next sample. If metrics are served live, first waits until real time has caught up with it.
     pub fn next_sample(&self) -> Option<Time> {
         let due = self
             .history
@@ -114,7 +113,7 @@ impl Monitor {
         }
     }
 
-    /// Takes the last values.
+    /// Takes the final sample.
     pub fn finish(&mut self, world: &World) {
         self.history.iter_mut().for_each(|history| history.add(world));
         self.live.iter_mut().for_each(|live| live.publish(families::scrape_text(&self.info_labels, world)));

@@ -1,4 +1,4 @@
-//! The keys that `Scenario` has no field for, on every way that a scenario takes.
+//! Tests that the scenario keys stored outside `Scenario`, in `RunConfig`'s additions, survive files, overrides, links, databases, races and sweeps.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -10,7 +10,7 @@ use switchyard::link::{self, RunLink};
 use switchyard::scenario::{RunConfig, Scenario};
 use switchyard::session::Session;
 
-/// P1 runs 0-3 and 6-8, and P2 runs 4-5 and, after an I/O until 9, 10-11. Without the switches P2 runs 3-4 and 8-9.
+/// A scenario with I/O bursts and context switches. P1 runs during seconds 0-3 and 6-8. P2 runs 4-5, does I/O until 9, and runs 10-11. Without context switches, P2 would run 3-4 and 8-9.
 const EXAM: &str = "version: 1
 context_switch: 1s
 nodes: [{}]
@@ -20,13 +20,13 @@ workload:
       - {name: P2, arrival: 1s, work: 2s, io_bursts: [{after: 1s, length: 4s}]}
 ";
 
-fn makespan(folder: &Folder, words: &str) -> Value {
-    let report: Value = serde_json::from_str(&folder.ok(&format!("run {words} --format json"))).unwrap();
+fn makespan(folder: &Folder, args: &str) -> Value {
+    let report: Value = serde_json::from_str(&folder.ok(&format!("run {args} --format json"))).unwrap();
     report["metrics"]["makespan"].clone()
 }
 
 #[test]
-fn they_pass_through_file_override_link_and_database() {
+fn added_keys_survive_files_overrides_links_and_databases() {
     let folder = Folder::new("additions");
     let config = RunConfig::parse(EXAM).unwrap();
     folder.write("exam.yaml", &config.to_yaml());
@@ -40,14 +40,14 @@ fn they_pass_through_file_override_link_and_database() {
     session.seek(Time(5_000_000));
     let text = RunLink::of(&session).encode();
     assert_eq!(makespan(&folder, &text), 11.0);
-    let (opened, departure) = RunLink::decode(&text).unwrap().open().unwrap();
+    let (opened, divergence) = RunLink::decode(&text).unwrap().open().unwrap();
     assert_eq!(opened.config(), &config);
-    assert_eq!(departure, None);
+    assert_eq!(divergence, None);
     assert!(link::decode(&text).is_err());
 }
 
 #[test]
-fn races_and_sweeps_keep_them_and_can_vary_them() {
+fn races_and_sweeps_preserve_and_vary_added_keys() {
     let folder = Folder::new("additions_varied");
     folder.write("exam.yaml", EXAM);
     folder.write(
@@ -64,19 +64,19 @@ fn races_and_sweeps_keep_them_and_can_vary_them() {
 }
 
 #[test]
-fn errors_have_their_place_and_the_released_reader_refuses() {
+fn added_key_errors_have_locations_and_scenario_parse_rejects_added_keys() {
     let error = |from: &str, to: &str| RunConfig::parse(&EXAM.replace(from, to)).unwrap_err();
-    let late = error("after: 1s", "after: 3s");
-    assert_eq!(late.line, 7);
-    assert_eq!(&*late.path, "workload.0.tasks.1.io_bursts.0.after");
-    let wrong = error("length: 2s", "length: [2]");
-    assert_eq!(wrong.line, 6);
-    assert_eq!(&*wrong.path, "workload.0.tasks.0.io_bursts.0.length");
+    let range_error = error("after: 1s", "after: 3s");
+    assert_eq!(range_error.line, 7);
+    assert_eq!(&*range_error.path, "workload.0.tasks.1.io_bursts.0.after");
+    let type_error = error("length: 2s", "length: [2]");
+    assert_eq!(type_error.line, 6);
+    assert_eq!(&*type_error.path, "workload.0.tasks.0.io_bursts.0.length");
     assert!(error("io_bursts", "io_burst").message.contains("did you mean \"io_bursts\""));
     assert!(error("context_switch", "contextswitch").message.contains("did you mean \"context_switch\""));
-    let refused = Scenario::parse(&EXAM.replace("context_switch: 1s", "seed: 1")).unwrap_err();
-    assert!(refused.line == 6, "{refused}");
-    assert!(refused.message.starts_with("io_bursts is not supported here"), "{refused}");
+    let unsupported_error = Scenario::parse(&EXAM.replace("context_switch: 1s", "seed: 1")).unwrap_err();
+    assert!(unsupported_error.line == 6, "{unsupported_error}");
+    assert!(unsupported_error.message.starts_with("io_bursts is not supported here"), "{unsupported_error}");
 }
 
 #[test]
@@ -89,21 +89,21 @@ fn a_task_that_begins_and_ends_with_io_is_done_once_whatever_happens_to_its_work
               workload: [{{tasks: [{{work: 3s, {bursts}}}, {{work: 3s, {bursts}}}, {{work: 3s, {bursts}}}]}}]}}"
         )
     };
-    let end = |step: &str| {
+    let run_to_end = |step: &str| {
         let mut world = switchyard::world::World::from_config(&RunConfig::parse(&text(step)).unwrap()).unwrap();
         world.run(Time::NEVER, &mut ());
         (world.tally().completed, world.view().metrics.all.wait.mean)
     };
-    assert_eq!(end(""), (3, 0.0), "the time in a device's queue is no wait");
-    for (at, fault) in [1, 4, 8, 13].into_iter().flat_map(|at| ["crash", "pause", "remove_node"].map(|it| (at, it))) {
-        assert_eq!(end(&format!("{{at: {at}s, {fault}: w1}}")).0, 3, "{fault} at {at}");
+    assert_eq!(run_to_end(""), (3, 0.0), "the time in a device's queue is no wait");
+    for (at, fault) in [1, 4, 8, 13].into_iter().flat_map(|at| ["crash", "pause", "remove_node"].map(|fault| (at, fault))) {
+        assert_eq!(run_to_end(&format!("{{at: {at}s, {fault}: w1}}")).0, 3, "{fault} at {at}");
     }
-    let late = RunConfig::parse_with(&text(""), &[("policies.binding", "late")]).unwrap_err();
-    assert!(late.message.contains("only under early binding"), "{late}");
+    let binding_error = RunConfig::parse_with(&text(""), &[("policies.binding", "late")]).unwrap_err();
+    assert!(binding_error.message.contains("only under early binding"), "{binding_error}");
 }
 
 #[test]
-fn burst_columns_and_settings_for_them_take_effect_or_are_named() {
+fn burst_columns_and_settings_take_effect_or_are_reported() {
     let mlfq = |params| {
         format!(
             "{{version: 1, nodes: [{{}}], workload: [{{tasks: [{{work: 1}}]}}], policies: {{queue: {{mlfq: {params}}}}}}}"
@@ -115,7 +115,7 @@ fn burst_columns_and_settings_for_them_take_effect_or_are_named() {
         )
     };
     let cases = [
-        // `cpu` beside `length` is a number of processors.
+        // If there is a `length` column, `cpu` is a number of processors and not a burst.
         ("import csv -", "name,arrival,cpu,io,length\nA,0,4,2,10\n".to_owned(), "work: 10s"),
         (
             "import csv -",
@@ -138,22 +138,22 @@ fn burst_columns_and_settings_for_them_take_effect_or_are_named() {
         ("homework - --policy fcfs --sheets 1 --context-switch 1", JOBS.to_owned(), "<i>switch</i>"),
     ];
     const JOBS: &str = "name,arrival,burst\nA,0,7\nB,1,4\nC,2,9\n";
-    for (words, input, expected) in cases {
-        let (_, out, notes) = crate::check_cli::call(words, &input);
-        assert!(out.contains(expected) || notes.contains(expected), "{words}: {out}{notes}");
+    for (args, input, expected) in cases {
+        let (_, out, notes) = crate::check_cli::call(args, &input);
+        assert!(out.contains(expected) || notes.contains(expected), "{args}: {out}{notes}");
     }
 }
 
 #[test]
 fn the_next_burst_is_a_share_of_the_estimate() {
-    // A's first burst is 8 s in truth, and under 1 s by its estimate.
+    // Task A's first burst really takes 8 s, but under 1 s according to its estimate.
     let text = "{version: 1, nodes: [{}], policies: {predict: estimate, queue: {sjf: {next_burst: true}}}, workload: [{tasks: [
         {name: B, work: 3s, estimate: 20s, io_bursts: [{after: 2s, length: 1s}]},
         {name: A, work: 9s, estimate: 1s, io_bursts: [{after: 8s, length: 1s}]}]}]}";
     let mut session = Session::from_config(RunConfig::parse(text).unwrap()).unwrap();
     session.seek(Time(1));
     assert_eq!(session.view().workers[0].running[0].name, "A");
-    // Its second burst is a ninth of the estimate, too.
+    // Task A's second burst is likewise a share of the estimate: one ninth.
     let text = text.replace("estimate: 1s", "estimate: 9ms");
     let mut session = Session::from_config(RunConfig::parse(&text).unwrap()).unwrap();
     session.seek(Time(9_500_000));

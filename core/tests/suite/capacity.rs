@@ -1,4 +1,4 @@
-//! Questions of capacity against queueing theory: Erlang's formulas, a Jackson network, and the search for the fewest.
+//! Checks capacity planning against queueing theory: Erlang's formulas, a Jackson network, and the search for the minimum number of servers.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -31,7 +31,7 @@ fn assert_within_intervals<const N: usize>(text: &str, names: [&str; N], expecte
     }
 }
 
-/// The mean wait in M/M/c with a mean service time of 1.
+/// Returns the mean wait in an M/M/c queue with a mean service time of 1.
 fn erlang_c_wait(servers: u32, load: f64) -> f64 {
     let blocking = (1..=servers).fold(1.0, |blocking, n| load * blocking / (f64::from(n) + load * blocking));
     let spare = f64::from(servers) - load;
@@ -42,15 +42,15 @@ fn search(text: &str, start: u32, metric: &str) -> Findings {
     search_at_once(text, start, metric, 1)
 }
 
-/// Of the trials that run at once, the least urgent ends first.
-fn search_at_once(text: &str, start: u32, metric: &str, at_once: usize) -> Findings {
+/// Searches for the minimum server count with `concurrency` trials at a time. Each batch finishes in reverse order of urgency.
+/*>>search_concurrently*/ fn search_at_once(text: &str, start: u32, metric: &str, concurrency: usize) -> Findings {
     let plan = FewestPlan { path: "nodes.0.count".to_owned(), start, metric: metric.to_owned(), seeds: 5 };
     let config = RunConfig::parse(text).unwrap();
     let mut search = FewestSearch::new(&plan);
     while let due = search.due()
         && !due.is_empty()
     {
-        for trial in due.into_iter().take(at_once).rev() {
+        for trial in due.into_iter().take(concurrency).rev() {
             search.record(trial, plan.run(config.clone(), trial)).unwrap();
         }
     }
@@ -65,28 +65,28 @@ fn pool(load: f64, wait: f64) -> String {
 }
 
 #[test]
-fn the_fewest_servers_are_erlang_c_s_or_cannot_be_told_apart_from_them() {
-    let mut equal = 0;
+fn minimum_server_count_matches_erlang_c_or_is_reported_as_uncertain() {
+    let mut exact_count = 0;
     for (load, wait) in
-        [0.7, 1.5, 2.6, 4.0, 7.5].into_iter().flat_map(|it| [1.5, 0.5, 0.1, 0.02].map(|wait| (it, wait)))
+        [0.7, 1.5, 2.6, 4.0, 7.5].into_iter().flat_map(|load| [1.5, 0.5, 0.1, 0.02].map(|wait| (load, wait)))
     {
         let exact = (1..).find(|servers| erlang_c_wait(*servers, load) <= wait).unwrap();
         let found = search(&pool(load, wait), 4, "all.wait.mean");
-        equal += u32::from(found.fewest == Some(exact));
-        let is_doubted = found.doubtful().any(|(servers, _)| *servers == exact);
-        assert!(found.fewest == Some(exact) || is_doubted, "{load} erlangs, {wait} s: {exact}, but {found:?}");
+        exact_count += u32::from(found.fewest == Some(exact));
+        let is_uncertain = found.doubtful().any(|(servers, _)| *servers == exact);
+        assert!(found.fewest == Some(exact) || is_uncertain, "{load} erlangs, {wait} s: {exact}, but {found:?}");
     }
-    println!("{equal} of 20 are equal");
-    assert!(equal >= 15, "{equal}");
+    println!("{exact_count} of 20 are equal");
+    assert!(exact_count >= 15, "{exact_count}");
 }
 
 #[test]
 fn the_findings_do_not_depend_on_how_many_trials_run_at_once() {
     let text = pool(2.6, 0.3).replace("2500", "200");
     for start in [1, 3, 4, 9] {
-        let [alone, together] = [1, 4].map(|at_once| search_at_once(&text, start, "all.wait.mean", at_once));
-        assert!(alone.fewest.is_some(), "from {start}: {alone:?}, but {together:?}");
-        assert!(alone == together, "from {start}: {alone:?}, but {together:?}");
+        let [sequential, concurrent] = [1, 4].map(|concurrency| search_at_once(&text, start, "all.wait.mean", concurrency));
+        assert!(sequential.fewest.is_some(), "from {start}: {sequential:?}, but {concurrent:?}");
+        assert!(sequential == concurrent, "from {start}: {sequential:?}, but {concurrent:?}");
     }
 }
 
@@ -106,10 +106,10 @@ fn a_sweep_gives_the_answer_of_the_search_and_calls_no_failing_setting_best() {
         "plan.yaml",
         "{version: 1, scenario: pool.yaml, vary: {nodes.0.count: 3..5}, seeds: 5, metrics: [utilisation]}",
     );
-    let (_, said, _) = folder.call("sweep plan.yaml");
+    let (_, stdout, _) = folder.call("sweep plan.yaml");
     assert_eq!(search(&text, 1, "all.wait.mean").fewest, Some(4));
-    assert!(said.contains("These meet them with every seed: count=4, count=5."), "{said}");
-    assert!(said.lines().any(|line| line.contains("count=3") && line.ends_with("fails expectations")), "{said}");
+    assert!(stdout.contains("These meet them with every seed: count=4, count=5."), "{stdout}");
+    assert!(stdout.lines().any(|line| line.contains("count=3") && line.ends_with("fails expectations")), "{stdout}");
 }
 
 #[test]
@@ -129,9 +129,9 @@ fn a_jackson_network_has_the_means_of_its_stations() {
     assert_within_intervals(text, names, [a, b, c, a + b + 0.3 * c]);
 }
 
-/// With patience as long as service, the number in the system is that of M/M/∞, and each that waits leaves at the rate 1.
+/// Patience and service time have the same mean here, so the number of callers in the system is that of M/M/∞, and each waiting caller abandons at rate 1.
 #[test]
-fn impatient_callers_leave_as_erlang_a_says() {
+fn abandonment_rate_matches_erlang_a() {
     let text = "{version: 1, nodes: [{cpu: 2}], workload: [{arrivals: {poisson: {rate: 2}}, limit: 2000,
         service: {exponential: {mean: 1s}}, patience: {exponential: {mean: 1s}}}]}";
     // The mean of max(N - 2, 0) for a Poisson N with the mean 2 is 4/e².
@@ -139,7 +139,7 @@ fn impatient_callers_leave_as_erlang_a_says() {
 }
 
 #[test]
-fn calls_in_turn_add_up_and_parallel_ones_take_the_longest() {
+fn sequential_calls_add_up_and_parallel_calls_take_the_longest() {
     let latency = |calls: &str| {
         let text = format!(
             "{{version: 1, nodes: [{{cpu: 9}}], workload: [{{tasks: [{{work: 1s}}], calls: {calls}}},
@@ -174,7 +174,7 @@ fn workers_that_wait_for_themselves_are_reported_as_a_deadlock() {
 }
 
 #[test]
-fn cycles_and_fan_outs_without_bound_are_errors_with_a_place() {
+fn call_cycles_and_excessive_fan_out_are_errors_with_a_location() {
     let error = |calls: &dyn Fn(usize) -> String| {
         let tiers: String =
             (0..12).map(|n| format!("\n  - {{class: t{n}, service: {{fixed: 1s}}, calls: {}}}", calls(n))).collect();
@@ -189,18 +189,18 @@ fn cycles_and_fan_outs_without_bound_are_errors_with_a_place() {
 }
 
 #[test]
-fn a_region_s_name_strikes_its_workers_and_its_control_nodes() {
+fn crashing_a_region_crashes_its_workers_and_control_nodes() {
     let text = "{version: 1, until: 5s, control: raft, network: {control: [eu, us, us], regions: {eu: {us: 40ms}}},
         nodes: [{name: a, count: 2, region: eu}, {name: b, region: us}], script: [{at: 1s, crash: eu}]}";
     let view = run(&RunConfig::parse(text).unwrap()).view();
-    let healths = view.workers.iter().map(|it| it.health).chain(view.control.iter().map(|it| it.health));
+    let healths = view.workers.iter().map(|node| node.health).chain(view.control.iter().map(|node| node.health));
     let down: Vec<_> = healths.map(|health| health == switchyard::view::Health::Crashed).collect();
     assert_eq!(down, [true, true, false, true, false, false]);
 }
 
 #[test]
 fn units_and_ranges_are_read_as_people_type_them() {
-    let with = |rate: &str, bounds: [&str; 3]| {
+    let parse_with = |rate: &str, bounds: [&str; 3]| {
         let [latency, success, count] = bounds;
         RunConfig::parse(&format!(
             "{{version: 1, until: 1s, nodes: [{{}}], workload: [{{arrivals: {{poisson: {{rate: {rate}}}}}, service: {{fixed: 1s}}, clients: 1}}],
@@ -208,14 +208,14 @@ fn units_and_ranges_are_read_as_people_type_them() {
         ))
         .unwrap()
     };
-    assert_eq!(with("1800/h", ["200ms", "50%", "5..9"]), with("0.5", ["0.2", "0.5", "{min: 5, max: 9}"]));
+    assert_eq!(parse_with("1800/h", ["200ms", "50%", "5..9"]), parse_with("0.5", ["0.2", "0.5", "{min: 5, max: 9}"]));
 }
 
 /// A write goes to the leader, to a follower and back, and back to the client: 4 messages.
 #[test]
 fn the_write_latency_of_the_control_plane_follows_the_network() {
     let text = "{version: 1, until: 20s, control: {raft: {nodes: 3}}, network: {latency: {fixed: LATENCY}}, nodes: [{}], compare: {probe: 100ms}}";
-    let [near, far] = ["5ms", "15ms"].map(|it| measure(&text.replace("LATENCY", it), 1, ["probe.latency.p50"])[0]);
+    let [near, far] = ["5ms", "15ms"].map(|latency| measure(&text.replace("LATENCY", latency), 1, ["probe.latency.p50"])[0]);
     assert!((far - near - 0.04).abs() < 1e-3, "{near} {far}");
 }
 

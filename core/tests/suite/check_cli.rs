@@ -9,12 +9,12 @@ use std::process::{Command, Stdio};
 
 const STALE: &str = "A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,1,30.29,50\n";
 
-/// The exit code, the output and the complaints of a call.
-pub fn call(words: &str, stdin: &str) -> (i32, String, String) {
+/// Runs `switchyard` with the space-separated `args`, and returns its exit code, standard output and standard error.
+pub fn call(args: &str, stdin: &str) -> (i32, String, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
-    command.args(words.split(' ')).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    command.args(args.split(' ')).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().expect("the program starts");
-    // A call that is refused does not read its input.
+    // Ignore write errors, because a command that fails early does not read its input.
     let _ = child.stdin.take().expect("a pipe").write_all(stdin.as_bytes());
     let output = child.wait_with_output().expect("the program ends");
     let text = |bytes| String::from_utf8(bytes).expect("UTF-8");
@@ -23,12 +23,12 @@ pub fn call(words: &str, stdin: &str) -> (i32, String, String) {
 
 #[test]
 fn the_exit_code_is_the_verdict() {
-    let open =
+    let undecidable =
         "{:process 0 :type :ok :value [[:r :x nil] [:w :y 1]]} {:process 1 :type :ok :value [[:r :y nil] [:w :x 1]]}
                 {:process 2 :type :ok :value [[:w :x 2]]}";
     let lists = "{:type :invoke :value [[:append :x 1]]} {:type :ok :value [[:append :x 1]]}
                  {:type :invoke :value [[:r :x nil]]} {:type :ok :value [[:r :x []]]}";
-    for (words, text, code, said) in [
+    for (args, text, code, expected) in [
         ("check -", lists, 0, "It does not respect real-time order (G-single-realtime)"),
         ("check - --consistency strict-serializable", lists, 3, "Not strictly serializable"),
         ("check - --consistency strict-serializable --json", lists, 3, r#""anomalies":["G-single-realtime"]"#),
@@ -40,19 +40,19 @@ fn the_exit_code_is_the_verdict() {
         ("check - --max-behind 0.29", STALE, 0, "Within the bound"),
         ("check - --max-behind 0.28", STALE, 3, "was answered 0.29 before it began"),
         ("check - --initial 7", "A,read,x,7,0,1", 0, "starting at 7"),
-        ("check - --consistency snapshot-isolation", open, 4, "Unknown whether"),
+        ("check - --consistency snapshot-isolation", undecidable, 4, "Unknown whether"),
         ("check - --model queue", STALE, 1, "standard input: line 1, column 1: the model queue cannot take this write"),
         ("check -", "A,read,x,1,soon,2", 1, "standard input: line 1, column 12: expected a time"),
         ("check - --consistency casual", STALE, 2, "did you mean"),
     ] {
-        let (ended, out, error) = call(words, text);
-        assert_eq!(ended, code, "{words}: {out}{error}");
-        assert!(if matches!(code, 1 | 2) { &error } else { &out }.contains(said), "{words}: {out}{error}");
+        let (exit_code, out, error) = call(args, text);
+        assert_eq!(exit_code, code, "{args}: {out}{error}");
+        assert!(if matches!(code, 1 | 2) { &error } else { &out }.contains(expected), "{args}: {out}{error}");
     }
 }
 
 #[test]
-fn json_has_the_order_with_its_points_and_no_control_character() {
+fn json_has_linearization_points_and_no_control_characters() {
     let (_, out, _) = call("check - --format json", &STALE.replace('B', "\u{9b}"));
     assert!(!out.trim_end().contains(char::is_control), "{out:?}");
     let report: Value = serde_json::from_str(&out).unwrap();

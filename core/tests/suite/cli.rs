@@ -1,4 +1,4 @@
-//! The command line as a person calls it: what it prints, where it complains, and how it ends.
+//! End-to-end tests of the command line: its output, error messages and exit codes.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -12,10 +12,10 @@ use switchyard::link::{self, Link};
 use switchyard::scenario::Input;
 use switchyard::session::Session;
 
-/// Calls `switchyard` with these words and this on its standard input.
-fn call(words: &[&str], stdin: &[u8]) -> Output {
+/// Runs `switchyard` with `args`, writing `stdin` to its standard input.
+fn call(args: &[&str], stdin: &[u8]) -> Output {
     let mut child = Command::new(env!("CARGO_BIN_EXE_switchyard"))
-        .args(words)
+        .args(args)
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())
@@ -32,24 +32,24 @@ fn text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into_owned()
 }
 
-/// The standard output of a call that goes well.
+/// Runs a command, asserts that it succeeds, and returns its standard output.
 #[track_caller]
-fn good(words: &[&str], stdin: &str) -> String {
-    let output = call(words, stdin.as_bytes());
-    assert!(output.status.success(), "{words:?}: {}", text(&output.stderr));
+/*>>run_ok*/ fn good(args: &[&str], stdin: &str) -> String {
+    let output = call(args, stdin.as_bytes());
+    assert!(output.status.success(), "{args:?}: {}", text(&output.stderr));
     text(&output.stdout)
 }
 
-/// The complaint of a call that fails.
+/// Runs a command, asserts that it exits with `code` and prints no result, and returns its standard error.
 #[track_caller]
-fn bad(words: &[&str], stdin: &[u8], code: i32) -> String {
-    let output = call(words, stdin);
-    assert_eq!(output.status.code(), Some(code), "{words:?}: {}", text(&output.stderr));
-    assert_eq!(text(&output.stdout), "", "{words:?} prints no result");
+/*>>run_err*/ fn bad(args: &[&str], stdin: &[u8], code: i32) -> String {
+    let output = call(args, stdin);
+    assert_eq!(output.status.code(), Some(code), "{args:?}: {}", text(&output.stderr));
+    assert_eq!(text(&output.stdout), "", "{args:?} prints no result");
     text(&output.stderr)
 }
 
-/// A file that is there for one test.
+/// A temporary file that is deleted on drop.
 struct Temporary(PathBuf);
 
 impl Temporary {
@@ -73,11 +73,11 @@ impl Drop for Temporary {
 const SMALL: &str = "version: 1\ntitle: Small\nnodes: [{name: A}]\nworkload: [{tasks: [{work: 2s}, {work: 3s}]}]\n";
 
 #[test]
-fn a_run_is_told_in_every_format() {
-    let page = good(&["run", "-"], SMALL);
-    assert!(page.starts_with("Small\n"), "{page}");
-    assert!(page.contains("2 arrived, 2 completed"), "{page}");
-    assert!(page.contains("fingerprint "), "{page}");
+fn run_prints_every_format() {
+    let summary = good(&["run", "-"], SMALL);
+    assert!(summary.starts_with("Small\n"), "{summary}");
+    assert!(summary.contains("2 arrived, 2 completed"), "{summary}");
+    assert!(summary.contains("fingerprint "), "{summary}");
     let report: serde_json::Value =
         serde_json::from_str(&good(&["run", "-", "--format", "json"], SMALL)).expect("JSON");
     assert_eq!(report["metrics"]["makespan"], 5.0);
@@ -102,48 +102,48 @@ fn a_run_is_told_in_every_format() {
     );
 }
 
-/// The rows of a table, which are all of one length.
+/// Parses CSV into rows, which must all have the same length.
 fn records(table: &str) -> Vec<Vec<String>> {
     let mut reader = csv::ReaderBuilder::new().has_headers(false).from_reader(table.as_bytes());
     reader.deserialize().collect::<Result<_, _>>().expect("a table")
 }
 
-/// A table without its last column, `made_by`.
-fn without_maker(table: &str) -> String {
+/// Returns the CSV `table` without its last column, `made_by`.
+/*>>without_provenance*/ fn without_maker(table: &str) -> String {
     records(table).iter().map(|row| row[..row.len() - 1].join(",") + "\n").collect()
 }
 
 #[test]
-fn every_output_says_what_made_it() {
+fn every_output_includes_its_provenance() {
     let version = env!("CARGO_PKG_VERSION");
     let scenario = SMALL.replace("name: A", "name: 'A,\"'");
-    let sets = ["-", "--set", "policies.queue=sjf", "--seed", "3", "--format"];
+    let flags = ["-", "--set", "policies.queue=sjf", "--seed", "3", "--format"];
     let run: &[&str] = &["run"];
     let race: &[&str] = &["race", "--policy", "balance=random,round_robin"];
-    let output = |command: &[&str], format| good(&[command, &sets, &[format]].concat(), &scenario);
-    let is_told = |json: &serde_json::Value| {
-        let told = (&json["version"], &json["source"], &json["overrides"][0][1], &json["policies"]["queue"]);
-        assert_eq!(told, (&version.into(), &"-".into(), &"sjf".into(), &"sjf".into()));
+    let output = |command: &[&str], format| good(&[command, &flags, &[format]].concat(), &scenario);
+    let assert_provenance = |json: &serde_json::Value| {
+        let actual = (&json["version"], &json["source"], &json["overrides"][0][1], &json["policies"]["queue"]);
+        assert_eq!(actual, (&version.into(), &"-".into(), &"sjf".into(), &"sjf".into()));
     };
     for (command, format) in [(run, "text"), (run, "funnels"), (run, "shiviz"), (run, "alert-rules"), (race, "text")] {
-        let said = format!("made by switchyard {version} from standard input, policies.queue=sjf, ");
-        assert!(output(command, format).lines().last().is_some_and(|last| last.contains(&said)), "{format}");
+        let expected = format!("made by switchyard {version} from standard input, policies.queue=sjf, ");
+        assert!(output(command, format).lines().last().is_some_and(|last| last.contains(&expected)), "{format}");
     }
     for (command, format) in [(run, "json"), (run, "ndjson"), (race, "json")] {
         let output = output(command, format);
         let first = serde_json::Deserializer::from_str(&output).into_iter::<serde_json::Value>().next();
-        is_told(&first.expect("a document").expect("JSON")["made_by"]);
+        assert_provenance(&first.expect("a document").expect("JSON")["made_by"]);
     }
     for (command, format) in [(run, "csv"), (run, "gantt-csv"), (run, "metrics"), (race, "csv")] {
         let column: Vec<_> = records(&output(command, format)).into_iter().filter_map(|mut row| row.pop()).collect();
         assert!(column[0] == "made_by", "{format}: {column:?}");
         assert!(column[2..].iter().all(String::is_empty), "{format}: {column:?}");
-        is_told(&serde_json::from_str(&column[1]).expect("JSON"));
+        assert_provenance(&serde_json::from_str(&column[1]).expect("JSON"));
     }
 }
 
 #[test]
-fn the_times_of_a_trace_are_numbers_too() {
+fn trace_times_also_appear_as_microseconds() {
     let trace = good(&["run", "leader-crash", "--format", "ndjson"], "");
     let mut times = std::collections::BTreeSet::new();
     for line in trace.lines().skip(1) {
@@ -161,10 +161,10 @@ fn the_times_of_a_trace_are_numbers_too() {
 }
 
 #[test]
-fn a_summary_has_the_figures_of_the_protocol() {
-    let page = good(&["run", "leader-crash"], "");
-    assert!(page.contains("Raft: 3 leaders, term 3, "), "{page}");
-    assert!(page.contains(", 288 entries committed"), "{page}");
+fn summary_includes_protocol_metrics() {
+    let summary = good(&["run", "leader-crash"], "");
+    assert!(summary.contains("Raft: 3 leaders, term 3, "), "{summary}");
+    assert!(summary.contains(", 288 entries committed"), "{summary}");
     assert!(!good(&["run", "-"], SMALL).contains("leader"));
 }
 
@@ -173,37 +173,37 @@ fn values_can_be_replaced() {
     let tasks = good(&["run", "-", "--set", "nodes.0.speed=2", "--until", "2s", "--format", "gantt-csv"], SMALL);
     assert!(tasks.ends_with("A,T2,tasks,1,1,,running,\n"), "{tasks}");
     let seeded = |seed| {
-        let words = ["run", "playground", "--until", "5s", "--seed", seed, "--set", "expect={}", "--format", "csv"];
-        without_maker(&good(&words, ""))
+        let args = ["run", "playground", "--until", "5s", "--seed", seed, "--set", "expect={}", "--format", "csv"];
+        without_maker(&good(&args, ""))
     };
     assert_eq!(seeded("7"), seeded("7"));
     assert_ne!(seeded("7"), seeded("8"));
-    let complaint = bad(&["run", "-", "--set", "policies.queue=fifo"], SMALL.as_bytes(), 1);
+    let error_message = bad(&["run", "-", "--set", "policies.queue=fifo"], SMALL.as_bytes(), 1);
     assert!(
-        complaint.starts_with(
+        error_message.starts_with(
             "error: standard input: policies.queue: there is no queue policy \"fifo\": expected one of fcfs"
         ),
-        "{complaint}"
+        "{error_message}"
     );
     bad(&["run", "-", "--set", "seed"], b"", 2);
     bad(&["run", "-", "--format", "pdf"], b"", 2);
 }
 
 #[test]
-fn a_claim_that_is_not_met_fails_the_run() {
-    let claim = |bounds: &str| format!("{SMALL}expect: {{makespan: {bounds}}}\n");
-    assert!(good(&["run", "-"], &claim("{max: 5}")).contains("✓ makespan: 5 s, expected at most 5 s"));
-    let output = call(&["run", "-"], claim("{max: 4}").as_bytes());
+fn unmet_expectation_fails_the_run() {
+    let with_expectation = |bounds: &str| format!("{SMALL}expect: {{makespan: {bounds}}}\n");
+    assert!(good(&["run", "-"], &with_expectation("{max: 5}")).contains("✓ makespan: 5 s, expected at most 5 s"));
+    let output = call(&["run", "-"], with_expectation("{max: 4}").as_bytes());
     assert_eq!(output.status.code(), Some(1));
     assert!(text(&output.stdout).contains("✗ makespan: 5 s, expected at most 4 s"));
-    let output = call(&["run", "-", "--format", "csv"], claim("{max: 4}").as_bytes());
+    let output = call(&["run", "-", "--format", "csv"], with_expectation("{max: 4}").as_bytes());
     assert_eq!(output.status.code(), Some(1));
     assert_eq!(text(&output.stderr).as_str(), "unmet: makespan: 5 s, expected at most 4 s\n");
 }
 
 #[test]
-fn a_run_stops_when_a_sentence_becomes_true() {
-    let call = |sentence: &str| call(&["run", "stale-leader", "--stop-when", sentence, "--format", "ndjson"], b"");
+fn run_stops_when_its_condition_holds() {
+    let call = |condition: &str| call(&["run", "stale-leader", "--stop-when", condition, "--format", "ndjson"], b"");
     let output = call("on leader change");
     assert_eq!(output.status.code(), Some(0));
     assert!(text(&output.stdout).lines().any(|line| line.contains("became_leader")));
@@ -216,9 +216,9 @@ fn a_run_stops_when_a_sentence_becomes_true() {
         text(&output.stderr)
     );
     let output = call("two leeders");
-    let complaint = "error: --stop-when: character 5: \"leeders\" was found where a comparison";
+    let error_message = "error: --stop-when: character 5: \"leeders\" was found where a comparison";
     assert_eq!(output.status.code(), Some(1));
-    assert!(text(&output.stderr).starts_with(complaint), "{}", text(&output.stderr));
+    assert!(text(&output.stderr).starts_with(error_message), "{}", text(&output.stderr));
     let output = call(&format!("two{0}leeders{0}", " ".repeat(9_000)));
     assert!(output.stderr.len() < 1_000, "{}", text(&output.stderr));
     assert!(text(&output.stderr).ends_with(" ^^^^^^^\n"), "{}", text(&output.stderr));
@@ -228,92 +228,92 @@ fn a_run_stops_when_a_sentence_becomes_true() {
 fn a_shared_link_runs() {
     let scenario = builtin::scenario("convoy-sjf").expect("it is in the table");
     let shared = link::encode(&scenario, &[], Time::ZERO, None);
-    let figures = |page: String| page.split_once("made by").expect("the last line").0.to_owned();
-    let expected = figures(good(&["run", "convoy-sjf"], ""));
-    assert_eq!(figures(good(&["run", &shared], "")), expected);
+    let metrics = |summary: String| summary.split_once("made by").expect("the last line").0.to_owned();
+    let expected = metrics(good(&["run", "convoy-sjf"], ""));
+    assert_eq!(metrics(good(&["run", &shared], "")), expected);
     assert!(good(&["run", &format!("https://example.org/#{shared}")], "").contains("Convoy"));
-    assert_eq!(figures(good(&["run", "-"], &format!("{shared}\n"))), expected, "saved as a file");
+    assert_eq!(metrics(good(&["run", "-"], &format!("{shared}\n"))), expected, "saved as a file");
     let mut session = Session::new(builtin::scenario("playground").expect("it is in the table")).expect("it is sound");
     session.seek(Time(3_000_000));
     session.act(Input::Crash("w1".to_owned())).expect("w1 is up");
     session.seek(Time(9_000_000));
     let inputs = &session.branches()[0].inputs;
     let hash = session.fingerprint().value();
-    let played = link::encode(session.scenario(), inputs, session.now(), Some(hash));
-    assert!(good(&["run", &played], "").contains("requeued"), "the run comes to the fingerprint that was shared");
+    let replay_link = link::encode(session.scenario(), inputs, session.now(), Some(hash));
+    assert!(good(&["run", &replay_link], "").contains("requeued"), "the run comes to the fingerprint that was shared");
     let other = link::encode(&scenario, &[], Time(1_000_000), Some(1));
-    // A link of a run that went otherwise is run all the same, and ends as the run does.
-    let noted = |link: &str| {
+    // A link whose fingerprint does not match still runs, with the usual exit code.
+    let run_link = |link: &str| {
         let output = call(&["run", link], b"");
         assert!(output.status.success(), "{}", text(&output.stderr));
         (text(&output.stdout), text(&output.stderr))
     };
-    let (page, note) = noted(&other);
-    assert_eq!(figures(page), expected);
+    let (summary, note) = run_link(&other);
+    assert_eq!(metrics(summary), expected);
     assert_eq!(note, "note: this version runs the shared scenario differently: equal for 0 events\n");
-    // It says between which of its hashes it differs.
+    // The note names the two checkpoint hashes between which the runs diverge.
     let mut shared = Link { fingerprint: Some(1), ..Link::of(&session) };
     assert!(shared.marks.len() > 3, "{:?}", shared.marks);
-    let [equal, by] = [shared.marks[1].seq.0 + 1, shared.marks[2].seq.0];
+    let [equal_count, diverged_by] = [shared.marks[1].seq.0 + 1, shared.marks[2].seq.0];
     shared.marks[2..].iter_mut().for_each(|mark| mark.hash ^= 1);
-    let last = session.trace().since(switchyard::ids::Seq(equal - 1)).next().expect("it is known").at;
-    let since = format!("equal for {equal} events, until {last}, and not after event {by}\n");
-    let (_, note) = noted(&shared.encode());
-    assert!(note.ends_with(&since), "{note}: {since}");
+    let last = session.trace().since(switchyard::ids::Seq(equal_count - 1)).next().expect("it is known").at;
+    let expected_suffix = format!("equal for {equal_count} events, until {last}, and not after event {diverged_by}\n");
+    let (_, note) = run_link(&shared.encode());
+    assert!(note.ends_with(&expected_suffix), "{note}: {expected_suffix}");
 }
 
 #[test]
-fn bad_input_is_refused_with_its_place() {
-    let refused = |name: &str, content: &[u8]| {
+fn invalid_input_is_rejected_with_its_location() {
+    let error_for = |name: &str, content: &[u8]| {
         let file = Temporary::new(name, content);
-        let complaint = bad(&["run", file.path()], b"", 1);
-        assert!(complaint.len() < 600, "{} bytes of complaint", complaint.len());
+        let error_message = bad(&["run", file.path()], b"", 1);
+        assert!(error_message.len() < 600, "{} bytes of complaint", error_message.len());
         let start = format!("error: {}: ", file.path());
-        complaint.strip_prefix(&start).unwrap_or_else(|| panic!("{complaint}")).trim_end().to_owned()
+        error_message.strip_prefix(&start).unwrap_or_else(|| panic!("{error_message}")).trim_end().to_owned()
     };
-    let with = |rest: &str| format!("{SMALL}{rest}").into_bytes();
+    let scenario_with = |rest: &str| format!("{SMALL}{rest}").into_bytes();
     assert!(
-        refused("policy.yaml", &with("policies:\n  queue: fifo\n"))
+        error_for("policy.yaml", &scenario_with("policies:\n  queue: fifo\n"))
             .starts_with("line 6, column 10, policies.queue: there is no queue policy")
     );
     assert!(
-        refused("negative.yaml", &with("until: -3s\n")).starts_with("line 5, column 8, until: \"-3s\" is not a time")
+        error_for("negative.yaml", &scenario_with("until: -3s\n")).starts_with("line 5, column 8, until: \"-3s\" is not a time")
     );
     assert_eq!(
-        refused("nan.yaml", &with("network: {loss: .nan}\n")),
+        error_for("nan.yaml", &scenario_with("network: {loss: .nan}\n")),
         "line 5, column 17, network.loss: NaN where a finite number was expected"
     );
     assert_eq!(
-        refused("missing.yaml", &with("script: [{at: 1, crash: B}]\n")),
+        error_for("missing.yaml", &scenario_with("script: [{at: 1, crash: B}]\n")),
         "line 5, column 25, script.0.crash: at 1s there is no node \"B\": the nodes are A"
     );
     assert_eq!(
-        refused("cycle.yaml", &with("notes: &a [*a]\n")),
+        error_for("cycle.yaml", &scenario_with("notes: &a [*a]\n")),
         "line 5, column 12, notes.0: this alias is inside its own anchor"
     );
     assert_eq!(
-        refused("cut.swf", b"; MaxProcs: 8\n1 0 -1 10 4 -1 -1 4"),
+        error_for("cut.swf", b"; MaxProcs: 8\n1 0 -1 10 4 -1 -1 4"),
         "line 2, column 20: the line ends after 8 of 18 columns: expected the requested time here"
     );
     assert!(
-        refused("table.csv", b"arrival,length\n0,-1\n")
+        error_for("table.csv", b"arrival,length\n0,-1\n")
             .starts_with("line 2, column 2, length: \"-1\" where a number of seconds")
     );
-    assert!(refused("binary.yaml", b"\x7fELF\x00\x01").starts_with("line 1, column 1: a text was expected"));
+    assert!(error_for("binary.yaml", b"\x7fELF\x00\x01").starts_with("line 1, column 1: a text was expected"));
     let garbage: Vec<u8> = (0..10_000_001_u32).map(|i| b'!' + (i.wrapping_mul(2_654_435_761) >> 27) as u8).collect();
     let file = Temporary::new("garbage", &garbage);
     assert_eq!(
         bad(&["run", file.path()], b"", 1),
         format!("error: {} has 11 MB: expected at most 10 MB\n", file.path())
     );
-    refused("garbage.yaml", &garbage[..9_999_999]);
+    error_for("garbage.yaml", &garbage[..9_999_999]);
     let shared = link::encode(&builtin::scenario("playground").expect("it is in the table"), &[], Time(5), None);
-    let complaint = bad(&["run", &shared[..shared.len() / 2]], b"", 1);
-    assert!(complaint.starts_with("error: the link ends after "), "{complaint}");
+    let error_message = bad(&["run", &shared[..shared.len() / 2]], b"", 1);
+    assert!(error_message.starts_with("error: the link ends after "), "{error_message}");
 }
 
 #[test]
-fn what_is_not_there_is_named() {
+fn errors_name_missing_inputs() {
     assert!(bad(&["run", "playgroud"], b"", 1).contains("(did you mean \"playground\"?)"));
     assert!(bad(&["check", env!("CARGO_TARGET_TMPDIR")], b"", 1).contains(" is a directory: expected a file"));
     assert!(bad(&["import", "swf", "/no/such/file"], b"", 1).starts_with("error: /no/such/file cannot be opened: "));
@@ -326,22 +326,22 @@ fn every_command_that_reads_a_table_takes_its_columns() {
     let file = Temporary::new("orders.txt", table.as_bytes());
     let plan = Temporary::new("orders-plan.yaml", b"version: 1\nscenario: orders.txt\nseeds: 2\nmetrics: [makespan]\n");
     let store = Temporary::new("orders-plan.db", b"");
-    for (words, said) in [
+    for (args, expected) in [
         (&["run", "-", "--until", "1h30m"][..], "makespan 7.000 s"),
         (&["race", file.path(), "--policy", "queue=fcfs,sjf"], "7.0"),
         (&["sweep", plan.path(), "--store", store.path()], "7.0"),
         (&["import", "csv", "-"], "work: 5s"),
         (&["homework", "-", "--format", "json", "--sheets", "1"], "\"B\""),
     ] {
-        assert!(bad(words, table.as_bytes(), 1).contains("--column work=HEADING"), "{words:?}");
+        assert!(bad(args, table.as_bytes(), 1).contains("--column work=HEADING"), "{args:?}");
         let columns = ["--column", "work=Kesto", "--column", "arrival=Saapui", "--column", "name=Tilaus"];
-        let printed = good(&[words, &columns].concat(), table);
-        assert!(printed.contains(said), "{words:?}: {printed}");
+        let printed = good(&[args, &columns].concat(), table);
+        assert!(printed.contains(expected), "{args:?}: {printed}");
     }
     assert!(good(&["run", "-", "--column", "work=Kesto"], table).contains("from standard input, column work=Kesto"));
     assert!(bad(&["run", "-", "--column", "wrok=Kesto"], b"", 2).contains("did you mean \"work\""));
-    for words in [&["run", "bursts"][..], &["run", plan.path()], &["import", "swf", "-"], &["run", "a", "b"]] {
-        assert!(bad(&[words, &["--column", "work=Kesto"]].concat(), b"", 1).contains("--column applies to a table"));
+    for args in [&["run", "bursts"][..], &["run", plan.path()], &["import", "swf", "-"], &["run", "a", "b"]] {
+        assert!(bad(&[args, &["--column", "work=Kesto"]].concat(), b"", 1).contains("--column applies to a table"));
     }
 }
 
@@ -363,32 +363,32 @@ fn imports_become_scenarios_that_run() {
     assert_eq!(output.status.code(), Some(0));
     assert_eq!(text(&output.stderr).as_str(), "note: the column \"colour\" is not used\n");
     assert!(good(&["run", file.path()], "").contains("1 arrived, 1 completed"));
-    for (format, foreign, said) in [
+    for (format, foreign, expected) in [
         ("compose", "services: {web: {image: x}}", "1 of 1 containers ready"),
         ("kubernetes", "kind: Pod\nmetadata: {name: a}\nspec: {containers: [{image: x}]}\n", "1 of 1 containers ready"),
         ("wfcommons", r#"{"name": "w", "workflow": {"tasks": [{"name": "a", "runtimeInSeconds": 2}]}}"#, "1 completed"),
         ("dot", "digraph { a -> b }", "2 arrived, 2 completed"),
     ] {
         let scenario = good(&["import", format, "-"], foreign);
-        assert!(good(&["run", "-"], &scenario).contains(said), "{format}");
+        assert!(good(&["run", "-"], &scenario).contains(expected), "{format}");
     }
 }
 
 #[test]
-fn placements_are_told_as_funnels() {
-    let told = good(&["run", "kube-funnel", "--format", "funnels"], "");
-    for said in [
+fn funnels_format_explains_placements() {
+    let printed = good(&["run", "kube-funnel", "--format", "funnels"], "");
+    for expected in [
         "0s #17 web-1 goes to west-2, attempt 1\n  nodes                    5\n",
         "  TaintToleration          4  -1  vault: untolerated taint dedicated=db\n",
         "batch-6 waits: 0/5 nodes are available",
         "cpu: 1 asked, 0.5 free of 4",
     ] {
-        assert!(told.contains(said), "{said}:\n{told}");
+        assert!(printed.contains(expected), "{expected}:\n{printed}");
     }
     let tasks = format!("{SMALL}policies: {{binding: late, place: kube}}\n");
-    let told = good(&["run", "-", "--format", "funnels"], &tasks);
-    assert!(told.contains("T1 goes to A, attempt 1\n  nodes                    1\n"), "{told}");
-    assert!(told.contains("T2 goes to A"), "{told}");
+    let printed = good(&["run", "-", "--format", "funnels"], &tasks);
+    assert!(printed.contains("T1 goes to A, attempt 1\n  nodes                    1\n"), "{printed}");
+    assert!(printed.contains("T2 goes to A"), "{printed}");
     assert!(
         good(&["run", "-", "--format", "funnels"], SMALL).starts_with("no placement by the kube-scheduler's rules\n")
     );
@@ -397,9 +397,9 @@ fn placements_are_told_as_funnels() {
 #[test]
 fn the_tables_and_the_schema_are_printed() {
     assert!(good(&["list", "queue"], "").starts_with("fcfs"));
-    for what in ["queue", "balance", "scenario", "format", "figure", "metric"] {
-        let list: serde_json::Value = serde_json::from_str(&good(&["list", what, "--json"], "")).expect("JSON");
-        assert!(list[0]["key"].is_string(), "{what}");
+    for listing in ["queue", "balance", "scenario", "format", "figure", "metric"] {
+        let list: serde_json::Value = serde_json::from_str(&good(&["list", listing, "--json"], "")).expect("JSON");
+        assert!(list[0]["key"].is_string(), "{listing}");
     }
     let schema: serde_json::Value = serde_json::from_str(&good(&["schema"], "")).expect("JSON");
     assert_eq!(schema["properties"]["version"]["const"], 1);
@@ -407,8 +407,8 @@ fn the_tables_and_the_schema_are_printed() {
 
 #[test]
 fn exercises_are_solved() {
-    let one = r#"{"kind": "balance/smooth_weighted_round_robin", "cases": [{"weights": {"a": 5, "b": 1, "c": 1}}]}"#;
-    let output = call(&["solve"], one.as_bytes());
+    let input = r#"{"kind": "balance/smooth_weighted_round_robin", "cases": [{"weights": {"a": 5, "b": 1, "c": 1}}]}"#;
+    let output = call(&["solve"], input.as_bytes());
     let answers: serde_json::Value = serde_json::from_slice(&output.stdout).expect("JSON");
     assert!(answers[0].is_object(), "{answers}");
     let output = call(&["solve", "-"], br#"{"kind": "cpu_sched/cases", "cases": [{}]}"#);
@@ -417,7 +417,7 @@ fn exercises_are_solved() {
 }
 
 #[test]
-fn a_reader_that_goes_away_is_no_error() {
+fn closed_output_pipe_is_not_an_error() {
     for format in ["ndjson", "csv", "gantt-csv", "json", "funnels", "shiviz", "metrics"] {
         let mut child = Command::new(env!("CARGO_BIN_EXE_switchyard"))
             .args(["run", "playground", "--format", format])
@@ -433,10 +433,10 @@ fn a_reader_that_goes_away_is_no_error() {
 }
 
 #[test]
-fn a_race_is_told_in_every_format() {
-    let page = good(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf"], "");
+fn race_prints_every_format() {
+    let summary = good(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf"], "");
     assert_eq!(
-        page.split_once("\nmade by").expect("the last line").0,
+        summary.split_once("\nmade by").expect("the last line").0,
         "Convoy effect
 the same tasks in 2 lanes, seed 0
 
@@ -468,7 +468,7 @@ first difference from fcfs
     );
     let rows = without_maker(&good(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf", "--format", "csv"], ""));
     let rows: Vec<_> = rows.lines().map(|row| row.split(',').collect::<Vec<_>>()).collect();
-    let column = |name: &str| rows[0].iter().position(|known| *known == name).expect("the column is there");
+    let column = |name: &str| rows[0].iter().position(|heading| *heading == name).expect("the column is there");
     let cells = |name: &str| [rows[1][column(name)], rows[2][column(name)]];
     assert_eq!(
         [cells("lane"), cells("turnaround_mean"), cells("difference")],
@@ -481,7 +481,7 @@ first difference from fcfs
     assert_eq!(lane["figures"]["turnaround_mean"]["high"], 13.0);
     assert_eq!(lane["figures"]["wait_mean"]["best"], true);
     assert_eq!(lane["against_first"]["sooner"], 4);
-    // A lane is the run that `switchyard run` makes of it.
+    // A lane of the race has the same fingerprint as `switchyard run` with that setting.
     let run =
         good(&["run", "convoy-fcfs", "--set", "policies.queue=sjf", "--set", "expect={}", "--format", "json"], "");
     let run: serde_json::Value = serde_json::from_str(&run).expect("JSON");
@@ -489,15 +489,15 @@ first difference from fcfs
 }
 
 #[test]
-fn a_sweep_is_told_in_every_format() {
+fn load_sweep_prints_every_format() {
     let call = |format: &str| {
-        let words =
+        let args =
             ["race", "-", "--policy", "nodes=[{speed: 2}],[{count: 2}]", "--sweep", "rho=0.1,0.8", "--seeds", "6"];
-        good(&[&words[..], &["--format", format]].concat(), FAST_OR_TWO)
+        good(&[&args[..], &["--format", format]].concat(), FAST_OR_TWO)
     };
-    let page = call("text");
-    assert!(page.contains("at rising load, 6 seeds starting at 0"), "{page}");
-    assert!(page.contains("turnaround p99"), "{page}");
+    let summary = call("text");
+    assert!(summary.contains("at rising load, 6 seeds starting at 0"), "{summary}");
+    assert!(summary.contains("turnaround p99"), "{summary}");
     let json: serde_json::Value = serde_json::from_str(&call("json")).expect("JSON");
     assert_eq!(json["mean"]["winners"], serde_json::json!([0, 1]));
     assert_eq!(json["mean"]["clear_winners"], json["mean"]["winners"]);
@@ -506,7 +506,7 @@ fn a_sweep_is_told_in_every_format() {
     assert_eq!(crossing["to"], 1);
     assert_eq!(crossing["clear"], true);
     let rho = crossing["rho"].as_f64().expect("a load");
-    assert!(page.contains(&format!("from rho {rho:.3} on nodes=[count: 2] is better than nodes=[speed: 2]")), "{page}");
+    assert!(summary.contains(&format!("from rho {rho:.3} on nodes=[count: 2] is better than nodes=[speed: 2]")), "{summary}");
     let csv = without_maker(&call("csv"));
     let rows: Vec<_> = csv.lines().collect();
     assert_eq!(rows[0], "rho,lane,seeds,completed,mean,mean_low,mean_high,best_mean,p99,p99_low,p99_high,best_p99");
@@ -516,14 +516,14 @@ fn a_sweep_is_told_in_every_format() {
 }
 
 #[test]
-fn a_sweep_names_no_winner_within_chance() {
-    let words = ["race", "bursts", "--policy", "queue=fcfs,sjf", "--sweep", "rho=0.2,0.5", "--seeds", "2"];
-    let page = good(&words, "");
-    assert_eq!(page.matches("no lane is significantly better at any load").count(), 2, "{page}");
-    assert_eq!(page.matches('*').count(), 1, "only the legend has one: {page}");
+fn load_sweep_names_no_winner_without_a_significant_difference() {
+    let args = ["race", "bursts", "--policy", "queue=fcfs,sjf", "--sweep", "rho=0.2,0.5", "--seeds", "2"];
+    let summary = good(&args, "");
+    assert_eq!(summary.matches("no lane is significantly better at any load").count(), 2, "{summary}");
+    assert_eq!(summary.matches('*').count(), 1, "only the legend has one: {summary}");
 }
 
-/// A server of twice the speed against two servers: the one wins at low load, the two when short tasks wait for long ones.
+/// A scenario for comparing one double-speed server with two servers. The fast server wins at low load; two servers win when short tasks would wait behind long ones.
 const FAST_OR_TWO: &str = "version: 1
 nodes: [{}]
 policies: {binding: late}
@@ -533,29 +533,29 @@ workload: [{arrivals: {poisson: {rate: 1}}, service: {hyperexponential: {p: 0.95
 #[test]
 fn a_link_that_was_shared_as_a_race_brings_its_lanes() {
     let scenario = builtin::scenario("convoy-fcfs").expect("it is in the table");
-    let with = |queue: &str| scenario.with(&[("policies.queue", queue)]).expect("it is a discipline").policies;
-    let lanes = [with("fcfs"), with("sjf"), with("srtf")];
+    let policies_with = |queue: &str| scenario.with(&[("policies.queue", queue)]).expect("it is a discipline").policies;
+    let lanes = [policies_with("fcfs"), policies_with("sjf"), policies_with("srtf")];
     let shared = Link { at: Time(1_000_000), lanes: lanes.to_vec(), ..Link::to(scenario.clone()) }.encode();
     let rows = without_maker(&good(&["race", &shared, "--format", "csv"], ""));
-    let same = without_maker(&good(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf,srtf", "--format", "csv"], ""));
-    let figures =
+    let expected_rows = without_maker(&good(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf,srtf", "--format", "csv"], ""));
+    let metrics =
         |text: &str| text.lines().map(|line| line.split_once(',').map(|(_, rest)| rest.to_owned())).collect::<Vec<_>>();
     assert_eq!(rows.lines().count(), 4);
-    assert_eq!(figures(&rows), figures(&same));
+    assert_eq!(metrics(&rows), metrics(&expected_rows));
     assert!(rows.lines().nth(2).is_some_and(|row| row.starts_with("sjf,")), "{rows}");
-    // What is asked for goes before what the link brings.
-    let asked = good(&["race", &shared, "--policy", "queue=lpt,edf", "--format", "csv"], "");
-    assert!(asked.lines().count() == 3, "{asked}");
-    assert!(asked.contains("\nlpt,"), "{asked}");
-    let alone = link::encode(&scenario, &[], Time::ZERO, None);
-    assert!(bad(&["race", &alone], b"", 2).contains("a link that was shared as a race"));
+    // Flags take precedence over the link's lanes.
+    let overridden = good(&["race", &shared, "--policy", "queue=lpt,edf", "--format", "csv"], "");
+    assert!(overridden.lines().count() == 3, "{overridden}");
+    assert!(overridden.contains("\nlpt,"), "{overridden}");
+    let link_without_lanes = link::encode(&scenario, &[], Time::ZERO, None);
+    assert!(bad(&["race", &link_without_lanes], b"", 2).contains("a link that was shared as a race"));
 }
 
 #[test]
-fn a_race_that_makes_no_sense_is_refused_with_its_place() {
-    let refused = |words: &[&str], code: i32| bad(&[&["race"], words].concat(), SMALL.as_bytes(), code);
+fn invalid_race_is_rejected_with_its_location() {
+    let error_for = |args: &[&str], code: i32| bad(&[&["race"], args].concat(), SMALL.as_bytes(), code);
     let policy = ["-", "--policy", "queue=fcfs,sjf"];
-    for (words, code, said) in [
+    for (args, code, expected) in [
         (&["-"][..], 2, "--policy"),
         (&["-", "--policy", "queue"], 2, "expected a path and its values, such as queue=fcfs,sjf"),
         (&["-", "--policy", "queue=fcfs"], 1, "error: standard input: a race has 2 to 6 lanes, not 1"),
@@ -577,44 +577,44 @@ fn a_race_that_makes_no_sense_is_refused_with_its_place() {
         (&[&policy[..], &["--seeds", "0"]].concat(), 2, "0 is not in 1..=1000"),
         (&["missing.yaml", "--policy", "queue=fcfs,sjf"], 1, "there is no file"),
     ] {
-        let complaint = refused(words, code);
-        assert!(complaint.contains(said), "{words:?}: {complaint}");
+        let error_message = error_for(args, code);
+        assert!(error_message.contains(expected), "{args:?}: {error_message}");
     }
 }
 
 #[test]
-fn a_link_that_solves_an_exercise_gets_a_code_and_the_code_holds() {
+fn solving_link_earns_a_valid_completion_code() {
     let exercise = switchyard::exercise::exercise("partition").unwrap();
     let inputs = |text: &str| switchyard::scenario::from_text(text).unwrap();
     let shared = |inputs: &[_]| link::encode(&exercise.scenario, inputs, Time::ZERO, None);
 
     let solved: Vec<_> = inputs("[{at: 4s, isolate: n1}, {at: 8s, heal: all}]");
-    let told = good(&["verify-code", &shared(&solved)], "");
-    assert!(told.starts_with("partition: solved\n  reach  two leaders: at 4."), "{told}");
-    let code = told.lines().find_map(|line| line.trim().strip_prefix("code ")).expect("a code is printed").trim();
-    let told = good(&["verify-code", code], "");
-    assert!(told.contains(r#"  by     {"at":"4s","isolate":"n1"}"#), "{told}");
+    let printed = good(&["verify-code", &shared(&solved)], "");
+    assert!(printed.starts_with("partition: solved\n  reach  two leaders: at 4."), "{printed}");
+    let code = printed.lines().find_map(|line| line.trim().strip_prefix("code ")).expect("a code is printed").trim();
+    let printed = good(&["verify-code", code], "");
+    assert!(printed.contains(r#"  by     {"at":"4s","isolate":"n1"}"#), "{printed}");
 
     let output = call(&["verify-code", &shared(&solved[..1])], b"");
     assert_eq!(output.status.code(), Some(1));
-    let told = text(&output.stdout);
-    assert!(told.starts_with("partition: not solved yet"), "{told}");
-    assert!(told.contains("reach  exactly 1 leader: not yet"), "{told}");
+    let printed = text(&output.stdout);
+    assert!(printed.starts_with("partition: not solved yet"), "{printed}");
+    assert!(printed.contains("reach  exactly 1 leader: not yet"), "{printed}");
 }
 
 #[test]
 fn the_code_of_a_teachers_exercise_is_verified_against_its_link() {
     let file = "scenario: first-election\nset: [until=2s]\nmay: [crash]\ninputs_max: 1\nreach: [n2 is down]";
-    let own = switchyard::exercise::Assignment::parse(file).unwrap();
-    let code = own.code(&switchyard::scenario::from_text::<Vec<_>>("[{at: 1s, crash: n2}]").unwrap()).unwrap();
-    let told = good(&["verify-code", &code, "--exercise", &own.link()], "");
-    assert!(told.starts_with(&format!("{}: solved\n  reach  n2 is down: at 1s", own.name())), "{told}");
+    let assignment = switchyard::exercise::Assignment::parse(file).unwrap();
+    let code = assignment.code(&switchyard::scenario::from_text::<Vec<_>>("[{at: 1s, crash: n2}]").unwrap()).unwrap();
+    let printed = good(&["verify-code", &code, "--exercise", &assignment.link()], "");
+    assert!(printed.starts_with(&format!("{}: solved\n  reach  n2 is down: at 1s", assignment.name())), "{printed}");
     assert!(bad(&["verify-code", &code], b"", 1).contains("give --exercise"));
     assert!(bad(&["verify-code", &code, "--exercise", "queues"], b"", 1).contains("not for queues"));
 }
 
 #[test]
-fn the_code_of_a_puzzle_holds() {
+fn puzzle_code_is_verified() {
     assert_eq!(
         good(&["verify-code", &switchyard::exercise::puzzle::code("quorums", &[1, 2]).unwrap()], ""),
         "quorums: solved\n"
@@ -622,7 +622,7 @@ fn the_code_of_a_puzzle_holds() {
 }
 
 #[test]
-fn what_is_no_solution_of_an_exercise_is_refused_with_a_reason() {
+fn invalid_codes_and_links_are_rejected_with_a_reason() {
     let playground = link::encode(&builtin::scenario("playground").unwrap(), &[], Time::ZERO, None);
     let cases = [
         ("SY1.nothing.AAAA", "there is no exercise \"nothing\""),
@@ -630,8 +630,8 @@ fn what_is_no_solution_of_an_exercise_is_refused_with_a_reason() {
         ("hello", "\"hello\" is no code: expected SY1.EXERCISE.CONTENT"),
         (playground.as_str(), "the link's scenario belongs to no exercise"),
     ];
-    for (words, reason) in cases {
-        let told = bad(&["verify-code", words], b"", 1);
-        assert!(told.contains(reason), "{told}");
+    for (argument, reason) in cases {
+        let printed = bad(&["verify-code", argument], b"", 1);
+        assert!(printed.contains(reason), "{printed}");
     }
 }

@@ -1,4 +1,4 @@
-//! `switchyard cluster`: what it reads, what it prints, and how it ends.
+//! Tests the inputs, output and exit codes of `switchyard cluster`.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -12,12 +12,12 @@ use std::process::{Command, Stdio};
 const NODE: &str = "kind: Node\nmetadata: {name: n1}\nstatus: {allocatable: {cpu: 4}}\n";
 const POD: &str = "kind: Pod\nmetadata: {name: web}\nspec: {containers: [{resources: {requests: {cpu: 1500m}}}]}\n";
 
-/// The exit code, the output and the complaints of `switchyard cluster`.
-fn ask(words: &[&str], stdin: &str) -> (i32, String, String) {
+/// Runs `switchyard cluster` and returns its exit code, standard output and standard error.
+/*>>run_cluster*/ fn ask(args: &[&str], stdin: &str) -> (i32, String, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
-    command.arg("cluster").args(words).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    command.arg("cluster").args(args).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().unwrap();
-    // A call that is refused does not read its input.
+    // Ignore write errors, because a command that fails early does not read its input.
     let _ = child.stdin.take().unwrap().write_all(stdin.as_bytes());
     let output = child.wait_with_output().unwrap();
     (
@@ -29,7 +29,7 @@ fn ask(words: &[&str], stdin: &str) -> (i32, String, String) {
 
 #[test]
 fn the_exit_code_is_the_answer() {
-    for (call, code, said) in [
+    for (call, code, expected) in [
         ("example", 0, "12 nodes with 47 pods; 2 pending"),
         ("example why checkout-6", 3, "the next replica has to go to zone c"),
         ("example why web", 0, "Its next pod would run on"),
@@ -45,9 +45,9 @@ fn the_exit_code_is_the_answer() {
         ("missing.yaml repack", 1, "missing.yaml cannot be read"),
         ("example drain", 2, "<NODE>"),
     ] {
-        let (ended, out, error) = ask(&call.split(' ').collect::<Vec<_>>(), "");
-        assert_eq!(ended, code, "{call}: {out}{error}");
-        assert!(if matches!(code, 0 | 3) { &out } else { &error }.contains(said), "{call}: {out}{error}");
+        let (exit_code, out, error) = ask(&call.split(' ').collect::<Vec<_>>(), "");
+        assert_eq!(exit_code, code, "{call}: {out}{error}");
+        assert!(if matches!(code, 0 | 3) { &out } else { &error }.contains(expected), "{call}: {out}{error}");
     }
 }
 
@@ -64,7 +64,7 @@ fn a_folder_is_read_and_the_answer_is_json() {
 }
 
 #[test]
-fn what_was_not_checked_is_no_yes() {
+fn unchecked_constraint_prevents_a_positive_answer() {
     let dump = format!("{NODE}---\n{}", POD.replace("spec: {", "spec: {runtimeClassName: kata, "));
     for question in ["why", "fits"] {
         let (code, out, error) = ask(&["-", question, "web"], &dump);
@@ -82,7 +82,7 @@ fn an_anonymous_dump_is_read_again() {
 }
 
 #[test]
-fn a_name_cannot_steer_the_terminal() {
+fn control_characters_in_names_do_not_reach_the_terminal() {
     let (code, out, error) = ask(&["-", "drain", "n"], &NODE.replace("n1", "\"n\\e\""));
     assert!(code == 1, "{error:?}");
     assert!(!(out + &error).contains('\u{1b}'), "{error:?}");

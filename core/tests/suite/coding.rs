@@ -1,4 +1,4 @@
-//! Code exercises: their files, and what the judge refuses.
+//! Tests of coding exercises: parsing their files, and which scripts the grader rejects.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "script")]
@@ -6,7 +6,7 @@
 use switchyard::exercise::{Assignment, CODE_EXERCISES, Judged};
 use switchyard::script::Script;
 
-const OWN: &str = "task: Place them.
+/*>>CUSTOM_EXERCISE*/ const OWN: &str = "task: Place them.
 scenario:
   version: 1
   until: 1m
@@ -18,25 +18,25 @@ start: 'fn score(task, node) { 0 }'
 seeds: 3
 tests: [{metric: all.wait.mean, max: 1.0, reference: as-is}]";
 
-fn judged(file: &str, source: &str, seeds: &[u64]) -> Judged {
+/*>>grade_script*/ fn judged(file: &str, source: &str, seeds: &[u64]) -> Judged {
     switchyard::script::install();
     Assignment::parse(file).unwrap().coding().unwrap().judge(&Script::new(source), seeds).remove(0)
 }
 
 #[test]
-fn each_has_its_words_in_both_languages() {
+fn every_exercise_has_texts_in_both_languages() {
     for (key, _) in CODE_EXERCISES {
         let assignment = Assignment::parse(key).unwrap();
         let file = assignment.file();
-        let mut words =
-            [&file.title, &file.task].into_iter().chain(&file.hints).chain(file.tests.iter().map(|it| &it.say));
-        assert!(words.all(|words| words.say("en") != words.say("zh")), "{key}");
+        let mut texts =
+            [&file.title, &file.task].into_iter().chain(&file.hints).chain(file.tests.iter().map(|test| &test.say));
+        assert!(texts.all(|text| text.say("en") != text.say("zh")), "{key}");
         assert!(assignment.link() == *key, "{key}");
     }
 }
 
 #[test]
-fn seeds_go_round_the_variants() {
+fn seeds_cycle_through_the_variants() {
     let varied = Assignment::parse(&format!("{OWN}\nvariants: [[nodes.0.count=3], [nodes.0.count=4]]")).unwrap();
     let coding = varied.coding().unwrap();
     let counts = coding.seeds_from(1_000).into_iter().map(|seed| coding.scenario(&coding.start(), seed).nodes[0].count);
@@ -47,16 +47,16 @@ fn seeds_go_round_the_variants() {
 #[test]
 fn a_script_that_halts_is_slow_or_leaves_tasks_undone_fails() {
     assert!(judged(OWN, "fn score(task, node) { 0 }", &[]).passed);
-    let many = OWN.replace("limit: 20", "limit: 5000").replace("rate: 2", "rate: 100").replace("1s", "1ms");
+    let large_exercise = OWN.replace("limit: 20", "limit: 5000").replace("rate: 2", "rate: 100").replace("1s", "1ms");
     for (file, body, expected) in [
         (OWN, "()", "only 0 tasks were completed"),
         (OWN, "if task.id < 2 { 0 }", "only 2 tasks were completed"),
         (OWN, "task.wrok", "wrok"),
-        (&many, "for i in 0..20000 {} 0", "too slow"),
+        (&large_exercise, "for i in 0..20000 {} 0", "too slow"),
     ] {
-        let judged = judged(file, &format!("fn score(task, node) {{ {body} }}"), &[]);
-        assert!(!judged.passed, "{body}: {judged:?}");
-        assert!(judged.fault.as_ref().unwrap().message.contains(expected), "{body}: {judged:?}");
+        let result = judged(file, &format!("fn score(task, node) {{ {body} }}"), &[]);
+        assert!(!result.passed, "{body}: {result:?}");
+        assert!(result.fault.as_ref().unwrap().message.contains(expected), "{body}: {result:?}");
     }
 }
 
@@ -64,8 +64,8 @@ fn a_script_that_halts_is_slow_or_leaves_tasks_undone_fails() {
 fn the_worst_seed_decides_and_a_metric_without_a_value_fails() {
     let file = OWN.replace("1.0, reference: as-is", "100");
     let source = "fn score(task, node) { 0 }";
-    let each = [1, 2, 3, 4].map(|seed| judged(&file, source, &[seed]));
-    let worst = each.iter().max_by(|a, b| a.value.partial_cmp(&b.value).unwrap()).unwrap();
+    let results = [1, 2, 3, 4].map(|seed| judged(&file, source, &[seed]));
+    let worst = results.iter().max_by(|a, b| a.value.partial_cmp(&b.value).unwrap()).unwrap();
     assert_eq!(judged(&file, source, &[1, 2, 3, 4]), *worst);
     let tight = file.replace("100", &(worst.value.unwrap() - 1e-6).to_string());
     assert!(worst.passed);
@@ -76,18 +76,18 @@ fn the_worst_seed_decides_and_a_metric_without_a_value_fails() {
 }
 
 #[test]
-fn its_name_follows_its_rules_and_it_gives_no_completion_code() {
+fn exercise_name_depends_on_its_rules_and_it_has_no_completion_code() {
     let name = |text: &str| Assignment::parse(text).unwrap().name().to_owned();
-    let own = Assignment::parse(OWN).unwrap();
+    let assignment = Assignment::parse(OWN).unwrap();
     assert!(Assignment::is_file(OWN));
-    assert!(own.code(&[]).is_err());
-    assert_eq!([name(&own.link()), name(&OWN.replace("{ 0 }", "{ 1 }"))], [own.name(); 2]);
-    assert_ne!(name(&OWN.replace("1.0", "1.5")), own.name());
+    assert!(assignment.code(&[]).is_err());
+    assert_eq!([name(&assignment.link()), name(&OWN.replace("{ 0 }", "{ 1 }"))], [assignment.name(); 2]);
+    assert_ne!(name(&OWN.replace("1.0", "1.5")), assignment.name());
 }
 
 #[test]
 fn a_wrong_file_is_refused() {
-    for (right, wrong, expected) in [
+    for (original, replacement, expected) in [
         ("write: place\n", "", "need write"),
         ("write: place", "write: autoscaler", "never calls"),
         ("seeds: 3", "seeds: 21", "at most 20 seeds"),
@@ -99,8 +99,8 @@ fn a_wrong_file_is_refused() {
         ("seeds: 3", "seeds: 1\nvariants: [[seed=2]]", "more seeds than variants"),
         ("as-is", "best_fti", "best_fit"),
     ] {
-        let error = Assignment::parse(&OWN.replace(right, wrong)).unwrap_err();
-        assert!(error.contains(expected), "{wrong}: {error}");
+        let error = Assignment::parse(&OWN.replace(original, replacement)).unwrap_err();
+        assert!(error.contains(expected), "{replacement}: {error}");
     }
 }
 

@@ -123,10 +123,10 @@ fn a_write_takes_a_round_trip_to_the_leader_and_one_to_a_follower() {
 fn races_and_sweeps_report_write_latency_and_failover_time() {
     let folder = folder_with("control-race", &(raft(ONE_FAILOVER) + "compare: {probe: 300ms}"));
     let race = json_of(&folder, "race raft.yaml --policy network.latency.fixed=10ms,20ms");
-    let figures = &race["lanes"][1]["figures"];
-    assert_eq!(figures["probe_latency_p50"]["mean"], 0.08);
-    assert_eq!(figures["failover_max"]["mean"], 0.58);
-    assert_eq!(figures.get("stale_reads"), None);
+    let metrics = &race["lanes"][1]["figures"];
+    assert_eq!(metrics["probe_latency_p50"]["mean"], 0.08);
+    assert_eq!(metrics["failover_max"]["mean"], 0.58);
+    assert_eq!(metrics.get("stale_reads"), None);
 
     let metrics = ["probe_latency_p50", "failover_mean", "control.failover.p99"];
     folder.write(

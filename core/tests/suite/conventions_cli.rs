@@ -1,4 +1,4 @@
-//! What all commands have in common: names, patterns, `-o` and `--json`, lists, remedies, and terminals.
+//! Tests of conventions shared by all commands: aliases, glob patterns, `-o` and `--json`, listings, advice in errors, and terminal input.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -32,7 +32,7 @@ fn two_spellings_give_the_same_output() {
     folder.write("dump.json", &folder.ok("cluster example anonymize"));
     folder.ok("sweep plan.yaml --part 1/2 --no-claims");
     folder.ok("sweep plan.yaml --part 2/2 --no-expect");
-    for (call, one, other) in [
+    for (call, first, second) in [
         ("homework jobs.csv --sheets 1 --policy {}", "rr", "round_robin"),
         ("homework jobs.csv --sheets 1 {} zh", "--lang", "--language"),
         ("class in[1] {} zh", "--lang", "--language"),
@@ -48,15 +48,15 @@ fn two_spellings_give_the_same_output() {
         ("grade clocks {}", "in[1]/*", "in[1]/ada.txt in[1]/bo.txt"),
         ("merge {}", "plan.*.db --into a.db", "plan.1-of-2.db plan.2-of-2.db --into b.db"),
     ] {
-        let [one, other] = [one, other].map(|words| folder.call(&call.replace("{}", words)));
-        assert!([0, 3].contains(&one.0), "{call}: {one:?}\n{other:?}");
-        assert!(!one.1.is_empty(), "{call}: {one:?}\n{other:?}");
-        assert!(one == other, "{call}: {one:?}\n{other:?}");
+        let [first, second] = [first, second].map(|args| folder.call(&call.replace("{}", args)));
+        assert!([0, 3].contains(&first.0), "{call}: {first:?}\n{second:?}");
+        assert!(!first.1.is_empty(), "{call}: {first:?}\n{second:?}");
+        assert!(first == second, "{call}: {first:?}\n{second:?}");
     }
 }
 
 #[test]
-fn a_scenario_takes_the_names_of_homework_and_of_races() {
+fn scenario_accepts_policy_and_metric_aliases() {
     let folder = folder("names");
     let text = folder.ok("run jobs.csv --set queue=rr --set expect={\"wait_mean\":{\"min\":1.5,\"max\":1.5}}");
     assert!(text.contains("round_robin"), "{text}");
@@ -79,10 +79,10 @@ fn a_result_goes_to_a_file_and_a_misleading_extension_is_noted() {
         "grade clocks in[1]/ada.txt",
     ] {
         for (flag, is_json) in [("", false), (" --json", true)] {
-            let (code, out, told) = folder.call(&format!("{call} -o out.json{flag}"));
-            assert_eq!(code, 0, "{call}: {told}");
-            assert_eq!(&*out, "", "{call}: {told}");
-            assert_eq!(told.contains("add --format json"), !is_json, "{call}: {told}");
+            let (code, out, stderr) = folder.call(&format!("{call} -o out.json{flag}"));
+            assert_eq!(code, 0, "{call}: {stderr}");
+            assert_eq!(&*out, "", "{call}: {stderr}");
+            assert_eq!(stderr.contains("add --format json"), !is_json, "{call}: {stderr}");
             assert_eq!(serde_json::from_str::<Value>(&folder.read("out.json")).is_ok(), is_json, "{call}");
         }
     }
@@ -92,9 +92,9 @@ fn a_result_goes_to_a_file_and_a_misleading_extension_is_noted() {
 #[test]
 fn grades_and_codes_are_printed_as_json() {
     let folder = folder("json");
-    let print = |words: &str| serde_json::from_str::<Value>(&folder.call(words).1).unwrap();
+    let print = |args: &str| serde_json::from_str::<Value>(&folder.call(args).1).unwrap();
     let graded = print("grade clocks in[1]/* missing.txt --json");
-    let scores: Vec<_> = graded["submissions"].as_array().unwrap().iter().map(|it| &it["score"]).collect();
+    let scores: Vec<_> = graded["submissions"].as_array().unwrap().iter().map(|submission| &submission["score"]).collect();
     assert_eq!(json!(scores), json!([1, 0, null]));
     let verified = print(&format!("verify-code {} --json", folder.read("in[1]/ada.txt")));
     assert_eq!(&verified["exercise"], &json!("clocks"));
@@ -105,12 +105,12 @@ fn grades_and_codes_are_printed_as_json() {
 fn a_list_is_grouped_and_filtered() {
     let folder = Folder::new("lists");
     let all = folder.ok("list scenario");
-    let few = folder.ok("list scenario CONVOY fcfs");
+    let filtered = folder.ok("list scenario CONVOY fcfs");
     assert!(all.contains("\nqueue:\n"), "{all}");
     assert!(all.lines().all(|line| line.len() < 120), "{all}");
     let summary = switchyard::builtin::scenario("convoy-fcfs").unwrap().summary;
-    assert!(few.contains(&summary), "{few}");
-    assert!(!few.contains("leader-crash"), "{few}");
+    assert!(filtered.contains(&summary), "{filtered}");
+    assert!(!filtered.contains("leader-crash"), "{filtered}");
     assert!(folder.ok("list queue").contains("--script queue="));
     assert!(!folder.ok("list guard").contains("--script"));
     let exercises = folder.ok("list exercise");
@@ -120,7 +120,7 @@ fn a_list_is_grouped_and_filtered() {
 #[test]
 fn an_error_names_the_remedy() {
     let folder = folder("remedies");
-    for (call, code, said) in [
+    for (call, code, expected) in [
         ("list", 2, "experiment"),
         ("grade write-shortst a", 1, "did you mean \"write-shortest\""),
         ("import cvs jobs.csv", 2, "none of the formats swf, csv"),
@@ -128,15 +128,15 @@ fn an_error_names_the_remedy() {
         ("explore leader-crash", 1, "use switchyard hunt"),
         ("draw dynamo --set queue=sjf", 1, "an experiment has no policies"),
     ] {
-        let (ended, _, told) = folder.call(call);
-        assert!(ended == code, "{call}: {ended}, {told}");
-        assert!(told.contains(said), "{call}: {ended}, {told}");
+        let (exit_code, _, stderr) = folder.call(call);
+        assert!(exit_code == code, "{call}: {exit_code}, {stderr}");
+        assert!(stderr.contains(expected), "{call}: {exit_code}, {stderr}");
     }
 }
 
-/// All that a call shows on a terminal at which `typed` is entered.
+/// Runs a command on a pseudo-terminal, enters `typed`, and returns everything that is displayed.
 #[cfg(unix)]
-fn on_terminal(folder: &Folder, words: &str, typed: &str) -> String {
+fn on_terminal(folder: &Folder, args: &str, typed: &str) -> String {
     const PROGRAM: &str = "import os, pty, subprocess, sys
 ours, theirs = pty.openpty()
 os.write(ours, sys.argv[1].encode())
@@ -144,15 +144,15 @@ subprocess.run(sys.argv[2:], stdin=theirs, stderr=theirs, timeout=60)
 os.write(theirs, b'.')
 print(os.read(ours, 10000).decode())";
     let mut python = std::process::Command::new("python3");
-    python.args(["-c", PROGRAM, typed, env!("CARGO_BIN_EXE_switchyard")]).args(words.split(' '));
+    python.args(["-c", PROGRAM, typed, env!("CARGO_BIN_EXE_switchyard")]).args(args.split(' '));
     let output = python.current_dir(&folder.0).output().unwrap();
-    assert!(output.status.success(), "{words}: {output:?}");
+    assert!(output.status.success(), "{args}: {output:?}");
     String::from_utf8(output.stdout).unwrap()
 }
 
 #[cfg(unix)]
 #[test]
-fn a_command_says_that_it_reads_a_terminal_and_ends_at_the_first_ctrl_d() {
+fn command_announces_terminal_input_and_stops_at_the_first_ctrl_d() {
     let folder = Folder::new("terminal");
     for call in ["solve", "class", "run -", "check -", "cluster -"] {
         assert_eq!(on_terminal(&folder, call, "x\n\x04").matches("until Ctrl-D").count(), 1, "{call}");
@@ -162,14 +162,14 @@ fn a_command_says_that_it_reads_a_terminal_and_ends_at_the_first_ctrl_d() {
 
 #[cfg(unix)]
 #[test]
-fn a_deletion_is_confirmed_on_a_terminal_and_can_be_tried() {
+fn delete_asks_on_a_terminal_and_supports_dry_run() {
     let folder = folder("deletion");
     for _ in 0..2 {
         folder.ok("run jobs.csv --store runs.db");
     }
     assert!(folder.ok("show runs.db 1 --delete --dry-run").starts_with("would delete run 1"));
-    for (words, typed, left) in [("1", "\n", "1\n2"), ("1", "y\n", "2"), ("2 --yes", "", "")] {
-        on_terminal(&folder, &format!("show runs.db {words} --delete"), typed);
-        assert_eq!(folder.rows("runs.db", "SELECT run FROM runs"), left, "{words} {typed:?}");
+    for (args, typed, remaining_runs) in [("1", "\n", "1\n2"), ("1", "y\n", "2"), ("2 --yes", "", "")] {
+        on_terminal(&folder, &format!("show runs.db {args} --delete"), typed);
+        assert_eq!(folder.rows("runs.db", "SELECT run FROM runs"), remaining_runs, "{args} {typed:?}");
     }
 }

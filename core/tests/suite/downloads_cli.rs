@@ -1,4 +1,4 @@
-//! `grade` and `class` with what course systems export: folders, archives, workbooks and pages.
+//! Tests `grade` and `class` on the exports of learning management systems: folders, archives, workbooks and HTML pages.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -11,8 +11,8 @@ use switchyard::exercise::Assignment;
 use switchyard::scenario::{Step, from_text};
 use zip::write::{SimpleFileOptions, ZipWriter};
 
-const RIGHT: &[u8] = b"fn key(task, now) { task.remaining }\nfn preemptive() { true }";
-const WRONG: &[u8] = b"fn key(task, now) { task.arrival }";
+/*>>PASSING_SCRIPT*/ const RIGHT: &[u8] = b"fn key(task, now) { task.remaining }\nfn preemptive() { true }";
+/*>>FAILING_SCRIPT*/ const WRONG: &[u8] = b"fn key(task, now) { task.arrival }";
 
 pub fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
     let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
@@ -69,20 +69,20 @@ pub fn folder(name: &str, files: &[(&str, &[u8])]) -> PathBuf {
     folder
 }
 
-/// Standard output and standard error.
-pub fn call(folder: &Path, words: &str) -> [String; 2] {
+/// Runs `switchyard` in `folder` and returns its standard output and standard error.
+pub fn call(folder: &Path, args: &str) -> [String; 2] {
     let output =
-        Command::new(env!("CARGO_BIN_EXE_switchyard")).args(words.split(' ')).current_dir(folder).output().unwrap();
+        Command::new(env!("CARGO_BIN_EXE_switchyard")).args(args.split(' ')).current_dir(folder).output().unwrap();
     [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap())
 }
 
-/// These columns of each row that `grade` writes, and standard error.
-pub fn grades(folder: &Path, words: &str, columns: &[&str]) -> (Vec<String>, String) {
-    let [csv, notes] = call(folder, &format!("grade {words} --seed 1000 --format csv"));
+/// Runs `switchyard grade`. Returns the given `columns` of each CSV row, joined by `|`, and the standard error.
+pub fn grades(folder: &Path, args: &str, columns: &[&str]) -> (Vec<String>, String) {
+    let [csv, notes] = call(folder, &format!("grade {args} --seed 1000 --format csv"));
     let mut reader = csv::Reader::from_reader(csv.as_bytes());
-    let head = reader.headers().unwrap().clone();
+    let header = reader.headers().unwrap().clone();
     let indices: Vec<_> =
-        columns.iter().map(|column| head.iter().position(|it| it == *column).expect(&notes)).collect();
+        columns.iter().map(|column| header.iter().position(|heading| heading == *column).expect(&notes)).collect();
     let rows = reader.records().map(Result::unwrap);
     (rows.map(|row| indices.iter().map(|index| &row[*index]).collect::<Vec<_>>().join("|")).collect(), notes)
 }
@@ -94,16 +94,16 @@ pub fn code_for(student: &str) -> String {
 
 #[test]
 fn a_download_of_moodle_has_the_same_grades_as_a_folder_and_as_a_zip() {
-    let typed =
+    let online_text =
         b"<html><head><title>fn {</title></head><body><p>// a &lt; b<br>fn&nbsp;key(task, now) { task.remaining }</p>\
                   <p>fn preemptive() { 1 &lt; 2 }</p></body></html>";
-    let own_zip =
+    let student_zip =
         zipped(&[("work/policy.rhai", RIGHT), ("work/notes.txt", b"Thanks"), ("__MACOSX/._policy.rhai", b"\0")]);
     let files: [(&str, &[u8]); 8] = [
         ("A_1_assignsubmission_file/policy.rhai", RIGHT),
         ("A_1_assignsubmission_onlinetext/onlinetext.html", b"<p>See the file</p>"),
-        ("B_2_assignsubmission_onlinetext/onlinetext.html", typed),
-        ("C_3_assignsubmission_file/mine.zip", &own_zip),
+        ("B_2_assignsubmission_onlinetext/onlinetext.html", online_text),
+        ("C_3_assignsubmission_file/mine.zip", &student_zip),
         ("D_4_assignsubmission_file/policy.pdf", b"%PDF-1.7"),
         ("E_5_assignsubmission_file_policy.rhai", WRONG),
         (
@@ -112,7 +112,7 @@ fn a_download_of_moodle_has_the_same_grades_as_a_folder_and_as_a_zip() {
         ),
         ("G_7_assignsubmission_file/a.rhai", &[b"// \xd7\xee\xb6\xcc\xca\xa3\xd3\xe0\n", RIGHT].concat()),
     ];
-    let due = [
+    let expected = [
         "A|1|2|graded|1",
         "B|2|2|graded|",
         "C|3|2|graded|1",
@@ -129,7 +129,7 @@ fn a_download_of_moodle_has_the_same_grades_as_a_folder_and_as_a_zip() {
             &format!("write-shortest {argument}"),
             &["student", "moodle_participant", "score", "state", "identical"],
         );
-        assert_eq!(rows, due, "{argument}");
+        assert_eq!(rows, expected, "{argument}");
         assert!(notes.contains("not read: 1 of 7"), "{notes}");
     }
 }
@@ -177,8 +177,8 @@ fn a_workbook_is_read_by_both_commands_and_a_code_counts_for_its_owner() {
     ];
     let workbook = workbook(&[("A", rows)]);
     let folder = folder("workbook", &[("class.xlsx", &workbook)]);
-    let [book, notes] = call(&folder, "class class.xlsx --format gradebook --bom");
-    assert_eq!(book, "\u{feff}Student,queues,Solved,ID\n甲,1,1,2027001\n乙,0,0,2027002\n丙,,,2027003\n", "{notes}");
+    let [gradebook, notes] = call(&folder, "class class.xlsx --format gradebook --bom");
+    assert_eq!(gradebook, "\u{feff}Student,queues,Solved,ID\n甲,1,1,2027001\n乙,0,0,2027002\n丙,,,2027003\n", "{notes}");
     assert!(notes.contains("not read: 1 of 3"), "{notes}");
     let (rows, _) = grades(&folder, "queues class.xlsx", &["id", "score", "code_given_to"]);
     assert_eq!(rows, ["2027001|1|2027001", "2027002|0|2027001", "2027003||"]);
@@ -192,7 +192,7 @@ fn an_archive_that_is_too_large_or_leaves_its_folder_is_refused() {
         zip[entry + 24..entry + 28].copy_from_slice(&size.to_le_bytes());
         zip
     };
-    for (zip, said) in [
+    for (zip, expected) in [
         (with_size(3_000_000_000), "unpacks to more than 500 MB"),
         (zipped(&[("a/own.zip", &with_size(3_000_000_000))]), "unpacks to more than 500 MB"),
         (zipped(&[("a/../../a.rhai", RIGHT)]), "outside its folder"),
@@ -204,7 +204,7 @@ fn an_archive_that_is_too_large_or_leaves_its_folder_is_refused() {
             grades(&folder("refused", &[("all.zip", &zip)]), "write-shortest all.zip", &["score", "state", "failure"]);
         assert!(rows.len() == 1, "{rows:?}");
         assert!(rows[0].starts_with("|not read|"), "{rows:?}");
-        assert!(rows[0].contains(said), "{rows:?}");
+        assert!(rows[0].contains(expected), "{rows:?}");
     }
 }
 
@@ -219,7 +219,7 @@ fn one_archive_that_is_too_large_leaves_the_other_students_their_grades() {
 }
 
 #[test]
-fn a_guard_earns_nothing_by_itself() {
+fn guard_test_earns_no_point_by_itself() {
     let start = Assignment::builtin("write-turns").unwrap().coding().unwrap().start();
     let folder = folder("guard", &[("start.rhai", start.source().as_bytes())]);
     assert_eq!(grades(&folder, "write-turns start.rhai", &["score"]).0, ["0"]);

@@ -1,4 +1,4 @@
-//! Databases after `show --delete`, after changes with SQL, and where nothing can be written.
+//! Tests of databases after `show --delete`, after manual SQL edits, and in read-only locations.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -10,42 +10,42 @@ use std::io::Read as _;
 const PLAN: &str =
     "{version: 1, title: two, scenario: convoy-fcfs, set: {expect: {}}, vary: {queue: [fcfs, sjf]}, seeds: 2}";
 
-/// `a.db` has 2 runs and a sweep.
-fn filled(name: &str) -> Folder {
+/// Returns a folder whose `a.db` holds two runs and a sweep.
+/*>>folder_with_database*/ fn filled(name: &str) -> Folder {
     let folder = Folder::new(name);
     folder.write("plan.yaml", PLAN);
-    for words in ["run convoy-fcfs", "run convoy-sjf --all-events", "sweep plan.yaml"] {
-        folder.ok(&format!("{words} --store a.db"));
+    for args in ["run convoy-fcfs", "run convoy-sjf --all-events", "sweep plan.yaml"] {
+        folder.ok(&format!("{args} --store a.db"));
     }
     folder
 }
 
-/// How many rows of all tables have this number in this column.
+/// Returns the number of rows, over all tables, in which `column` equals `number`.
 fn count(folder: &Folder, column: &str, number: u32) -> u32 {
     let tables = format!("SELECT t.name FROM sqlite_schema t, pragma_table_info(t.name) c WHERE c.name = '{column}'");
     let rows = |table| folder.rows("a.db", &format!("SELECT count(*) FROM {table} WHERE {column} = {number}"));
     folder.rows("a.db", &tables).lines().map(|table| rows(table).parse::<u32>().unwrap()).sum()
 }
 
-fn change(folder: &Folder, statements: &str) {
+/*>>execute_sql*/ fn change(folder: &Folder, statements: &str) {
     folder.db("a.db").execute_batch(&format!("PRAGMA foreign_keys = OFF; {statements}")).unwrap();
 }
 
 #[test]
-fn a_deleted_run_or_sweep_leaves_no_row_and_takes_no_other() {
+fn delete_removes_exactly_the_rows_of_its_run_or_sweep() {
     let folder = filled("deleted");
     let listed: Value = serde_json::from_str(&folder.ok("show a.db --format json")).unwrap();
     let sweep = ["sweep", "title", "state", "trials", "planned"].map(|field| &listed["sweeps"][0][field]);
     assert_eq!(json!(sweep), json!([1, "two", "finished", 4, 4]));
     let counts = || [("run", 1), ("run", 2), ("sweep", 1)].map(|(column, number)| count(&folder, column, number));
-    let [first, _, swept] = counts();
+    let [first, _, sweep_rows] = counts();
     assert_eq!(folder.ok("show a.db 2 --delete"), "deleted run 2\n");
-    assert_eq!(counts(), [first, 0, swept]);
+    assert_eq!(counts(), [first, 0, sweep_rows]);
     folder.ok("show a.db --sweep 1 --delete");
     assert_eq!(counts(), [first, 0, 0]);
     folder.fails("show a.db 2 --delete", "a.db: there is no run 2");
-    for words in ["--delete", "1 --sweep 1 --delete", "1 --delete --format json"] {
-        assert_eq!(folder.call(&format!("show a.db {words}")).0, 2, "{words}");
+    for args in ["--delete", "1 --sweep 1 --delete", "1 --delete --format json"] {
+        assert_eq!(folder.call(&format!("show a.db {args}")).0, 2, "{args}");
     }
 }
 
@@ -65,28 +65,28 @@ fn a_writer_ends_when_its_run_or_sweep_is_deleted() {
     let folder = Folder::new("meanwhile");
     folder.write("endless.yaml", ENDLESS);
     folder.write("plan.yaml", &PLAN.replace("seeds: 2", "seeds: 100000"));
-    for (words, table, column, named) in [
+    for (args, table, column, selector) in [
         ("run endless.yaml", "task_rows", "run", "1"),
         ("sweep plan.yaml --threads 1", "trial_rows", "sweep", "--sweep 1"),
     ] {
-        let mut running = folder.start(&format!("{words} --store a.db"));
-        let mut said = String::new();
+        let mut running = folder.start(&format!("{args} --store a.db"));
+        let mut stderr = String::new();
         folder.await_rows("a.db", table);
-        folder.ok(&format!("show a.db {named} --delete"));
-        eventually(words, || running.0.try_wait().unwrap().is_some());
-        running.0.stderr.take().unwrap().read_to_string(&mut said).unwrap();
-        assert!(said.contains("1 was deleted meanwhile"), "{said}");
-        assert!(count(&folder, column, 1) == 0, "{said}");
+        folder.ok(&format!("show a.db {selector} --delete"));
+        eventually(args, || running.0.try_wait().unwrap().is_some());
+        running.0.stderr.take().unwrap().read_to_string(&mut stderr).unwrap();
+        assert!(stderr.contains("1 was deleted meanwhile"), "{stderr}");
+        assert!(count(&folder, column, 1) == 0, "{stderr}");
     }
 }
 
 #[test]
-fn a_dump_with_added_columns_takes_runs_and_trials() {
+fn restored_dump_with_added_columns_accepts_runs_and_trials() {
     let folder = filled("columns");
     for table in folder.rows("a.db", "SELECT name FROM sqlite_schema WHERE type = 'table'").lines() {
         change(&folder, &format!("ALTER TABLE {table} ADD COLUMN note TEXT DEFAULT 'mine'"));
     }
-    // `.dump` leaves these out.
+    // Imitate a database restored from `.dump`, which omits these header fields.
     change(&folder, "PRAGMA application_id = 0; PRAGMA user_version = 0");
     assert!(folder.ok("show a.db 1").contains("finished"));
     folder.ok("run convoy-fcfs --store a.db");
@@ -100,7 +100,7 @@ fn a_dump_with_added_columns_takes_runs_and_trials() {
 fn a_database_is_read_where_its_log_cannot_be_made() {
     let folder = filled("read only?%41");
     let listed = folder.ok("show a.db");
-    // Permissions do not hold for root, and SQLite follows no link here.
+    // Block the write-ahead log with a dangling symbolic link, which SQLite does not follow. Permissions would not stop root.
     std::os::unix::fs::symlink("none/log", folder.0.join("a.db-wal")).unwrap();
     assert_eq!(folder.ok("show a.db"), listed);
     assert!(folder.ok("merge a.db --into b.db").contains("4 of 4"));

@@ -16,7 +16,7 @@ fn text_that_a_spreadsheet_would_evaluate_gets_an_apostrophe() {
 
 #[cfg(feature = "cli")]
 #[test]
-fn every_table_guards_its_names_and_keeps_its_negative_numbers() {
+fn csv_outputs_escape_names_but_not_negative_numbers() {
     let folder = super::store_cli::Folder::new("formulas");
     let tasks =
         "{version: 1, nodes: [{name: '@n'}], workload: [{class: +c, tasks: [{name: =t, work: 1s, priority: -2}]}]}";
@@ -26,7 +26,7 @@ fn every_table_guards_its_names_and_keeps_its_negative_numbers() {
 }
 
 #[test]
-fn the_names_of_lanes_are_guarded() {
+fn race_csv_escapes_setting_names() {
     use switchyard::race::{Race, Setting, Sweep};
     let text =
         "{version: 1, nodes: [{}], workload: [{arrivals: {poisson: {rate: 0.5}}, service: {fixed: 1s}, limit: 5}]}";

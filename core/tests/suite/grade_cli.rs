@@ -17,7 +17,7 @@ const SJF: &str = "fn key(task, now) { task.work }";
 const FCFS: &str = "fn key(task, now) { task.arrival }";
 const ENDLESS: &str = "fn key(task, now) {\n    loop {}\n}";
 
-/// A folder with these files.
+/// Creates a folder that contains `files`, each a name and its content.
 fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("grade").join(name);
     fs::create_dir_all(&folder).unwrap();
@@ -25,14 +25,14 @@ fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
     folder
 }
 
-/// The exit code of `switchyard grade`, and all that it prints.
-fn grade(folder: &Path, words: &[&str]) -> (i32, String) {
-    switchyard(folder, "grade", words)
+/// Runs `switchyard grade` and returns its exit code and its combined standard output and standard error.
+fn grade(folder: &Path, args: &[&str]) -> (i32, String) {
+    switchyard(folder, "grade", args)
 }
 
-fn switchyard(folder: &Path, name: &str, words: &[&str]) -> (i32, String) {
+fn switchyard(folder: &Path, name: &str, args: &[&str]) -> (i32, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
-    let output = command.arg(name).args(words).current_dir(folder).output().unwrap();
+    let output = command.arg(name).args(args).current_dir(folder).output().unwrap();
     (output.status.code().unwrap(), String::from_utf8([output.stdout, output.stderr].concat()).unwrap())
 }
 
@@ -41,9 +41,9 @@ fn a_hundred_submissions_are_graded_and_a_parser_reads_the_junit_file() {
     let kinds = [(SRTF, "0"), (SJF, "1"), (FCFS, "2"), (ENDLESS, "2"), ("def key(task, now):", "2")];
     let names: Vec<_> = (0..100).map(|number| format!("{number}.rhai")).collect();
     let files: Vec<_> = names.iter().zip(kinds.iter().cycle()).map(|(name, kind)| (name.as_str(), kind.0)).collect();
-    let words = ["write-shortest", "--seed", "1000", "--format", "junit"].into_iter();
+    let args = ["write-shortest", "--seed", "1000", "--format", "junit"].into_iter();
     let folder = folder("hundred", &files);
-    let (code, xml) = grade(&folder, &words.chain(files.iter().map(|file| file.0)).collect::<Vec<_>>());
+    let (code, xml) = grade(&folder, &args.chain(files.iter().map(|file| file.0)).collect::<Vec<_>>());
     let document = roxmltree::Document::parse(&xml).unwrap();
     let root = document.root_element();
     assert_eq!(code, 3);
@@ -74,28 +74,28 @@ fn a_failed_test_links_to_its_run_and_the_link_can_be_handed_in() {
         assert!(test["output_format"] == "text");
         assert!(test["name"].is_string());
     }
-    let (found, address) = json["tests"][1]["output"].as_str().unwrap().split_once('\n').unwrap();
+    let (message, address) = json["tests"][1]["output"].as_str().unwrap().split_once('\n').unwrap();
     assert!(address.starts_with("https://example.org/sy/play/#"), "{address}");
     switchyard::script::install();
     let scenario = link::decode(address).unwrap().scenario;
-    assert!((1000..1005).contains(&scenario.seed), "{found}");
-    assert!(found.ends_with(&format!("(seed {})", scenario.seed)), "{found}");
+    assert!((1000..1005).contains(&scenario.seed), "{message}");
+    assert!(message.ends_with(&format!("(seed {})", scenario.seed)), "{message}");
     assert_eq!(serde_json::from_str::<Value>(&results(address)).unwrap(), json);
 }
 
 #[test]
 fn seeds_are_new_each_time_and_the_printed_one_repeats_the_result() {
     let folder = folder("seeds", &[("fcfs.rhai", FCFS)]);
-    let [one, other] = [(); 2].map(|()| grade(&folder, &["write-graphs", "fcfs.rhai"]).1);
-    let seed = one.trim_end().trim_end_matches('.').rsplit(' ').next().unwrap();
-    assert_ne!(one, other);
-    assert_eq!(grade(&folder, &["write-graphs", "fcfs.rhai", "--seed", seed]).1, one);
+    let [first, second] = [(); 2].map(|()| grade(&folder, &["write-graphs", "fcfs.rhai"]).1);
+    let seed = first.trim_end().trim_end_matches('.').rsplit(' ').next().unwrap();
+    assert_ne!(first, second);
+    assert_eq!(grade(&folder, &["write-graphs", "fcfs.rhai", "--seed", seed]).1, first);
 }
 
 #[test]
-fn the_text_of_a_student_stays_text() {
-    let thrown = "fn key(task, now) { throw \"</failure>&\\x1b[2J\\uffff\\nforged.rhai  1/1\" }";
-    let folder = folder("text", &[("=1+1&.rhai", thrown)]);
+fn student_text_is_escaped_in_every_format() {
+    let throwing_script = "fn key(task, now) { throw \"</failure>&\\x1b[2J\\uffff\\nforged.rhai  1/1\" }";
+    let folder = folder("text", &[("=1+1&.rhai", throwing_script)]);
     let printed = |format| grade(&folder, &["write-queues", "=1+1&.rhai", "missing.rhai", "--format", format]).1;
     let [table, csv, xml] = ["text", "csv", "junit"].map(printed);
     assert!(table.contains("</failure>"), "{table}");
@@ -118,7 +118,7 @@ fn a_completion_code_or_a_run_counts_for_its_own_exercise_only() {
     let code = queues.code(&inputs).unwrap();
     let clocks = puzzle::code("clocks", puzzle::solutions("clocks").unwrap()[0]).unwrap();
     let folder = folder("codes", &[("code.txt", &format!("{code}\n"))]);
-    for (exercise, submission, exit, said) in [
+    for (exercise, submission, expected_code, expected) in [
         ("queues", "code.txt", 0, "1 of 1 passed"),
         ("queues", &run(&inputs), 0, "1 of 1 passed"),
         ("clocks", &clocks, 0, "1 of 1 passed"),
@@ -132,9 +132,9 @@ fn a_completion_code_or_a_run_counts_for_its_own_exercise_only() {
         ("write-queues", &run(&[]), 3, "has no queue script"),
         ("write-nothing", &code, 1, "there is no exercise"),
     ] {
-        let (found, text) = grade(&folder, &[exercise, submission]);
-        assert!(found == exit, "{exercise} {submission}: {text}");
-        assert!(text.contains(said), "{exercise} {submission}: {text}");
+        let (exit_code, text) = grade(&folder, &[exercise, submission]);
+        assert!(exit_code == expected_code, "{exercise} {submission}: {text}");
+        assert!(text.contains(expected), "{exercise} {submission}: {text}");
     }
 }
 
@@ -156,9 +156,9 @@ fn no_command_reports_a_run_that_a_script_has_stopped() {
         "sweep plan.yaml",
         "hunt slip.yaml",
     ] {
-        let words: Vec<_> = line.split(' ').collect();
-        let (code, said) = switchyard(&folder, words[0], &words[1..]);
-        assert!(code == 1, "{line}: {said}");
-        assert!(said.contains("line 1 of the script: task has no field \"wrok\""), "{line}: {said}");
+        let args: Vec<_> = line.split(' ').collect();
+        let (code, output) = switchyard(&folder, args[0], &args[1..]);
+        assert!(code == 1, "{line}: {output}");
+        assert!(output.contains("line 1 of the script: task has no field \"wrok\""), "{line}: {output}");
     }
 }

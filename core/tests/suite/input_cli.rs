@@ -1,4 +1,4 @@
-//! What the command line takes as a scenario: several files, short paths, and no more than its limits.
+//! Tests of scenario input on the command line: multiple files, abbreviated override paths, and size limits.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -31,18 +31,18 @@ fn application(name: &str) -> Folder {
 fn manifests_are_run_together() {
     let folder = application("manifests");
     folder.write("more.yaml", &format!("%YAML 1.2\n---\n{}", deployment("api", "5")));
-    for (words, ready, noted) in [
+    for (args, ready, expected_note) in [
         ("app", 8, "app/lint.yaml is not a manifest: it is skipped"),
         ("app/api.yaml app/mail.yml", 7, ""),
         ("app app/mail.yml", 8, ""),
         ("app/jobs", 1, "cron.json from the folder"),
         ("app more.yaml", 11, "Deployment api is defined in app/api.yaml and in more.yaml: the later counts"),
     ] {
-        let (code, page, notes) = folder.call(&format!("run {words}"));
-        let is_ready = page.contains(&format!("{ready} of {ready} containers ready"));
-        assert!(code == 0, "{words}: {page}{notes}");
-        assert!(is_ready, "{words}: {page}{notes}");
-        assert!(notes.contains(noted), "{words}: {page}{notes}");
+        let (code, summary, notes) = folder.call(&format!("run {args}"));
+        let is_ready = summary.contains(&format!("{ready} of {ready} containers ready"));
+        assert!(code == 0, "{args}: {summary}{notes}");
+        assert!(is_ready, "{args}: {summary}{notes}");
+        assert!(notes.contains(expected_note), "{args}: {summary}{notes}");
     }
 }
 
@@ -52,14 +52,14 @@ fn compose_files_are_merged_in_their_order() {
     folder.write("large.yaml", "services: {web: {scale: 5}}");
     folder.write("volumes.yaml", "volumes: {data: {}}");
     folder.write("compose.override.yaml", "services: {db: {scale: 7}}");
-    for (words, ready) in [("compose.yaml large.yaml volumes.yaml", 6), ("large.yaml compose.yaml", 3), (".", 9)] {
-        let page = folder.ok(&format!("run {words}"));
-        assert!(page.contains(&format!("{ready} of {ready} containers ready")), "{words}: {page}");
+    for (args, ready) in [("compose.yaml large.yaml volumes.yaml", 6), ("large.yaml compose.yaml", 3), (".", 9)] {
+        let summary = folder.ok(&format!("run {args}"));
+        assert!(summary.contains(&format!("{ready} of {ready} containers ready")), "{args}: {summary}");
     }
 }
 
 #[test]
-fn an_error_among_several_files_has_the_place_that_it_has_alone() {
+fn error_location_is_the_same_for_one_file_and_for_several() {
     let folder = application("places");
     for text in [
         deployment("bad", "many"),
@@ -69,9 +69,9 @@ fn an_error_among_several_files_has_the_place_that_it_has_alone() {
         deployment("bad", "{{ .Values.count }}"),
     ] {
         folder.write("app/later.yaml", &text);
-        let alone = folder.call("run app/later.yaml");
-        assert!(alone.2.starts_with("error: app/later.yaml: line "), "{alone:?}");
-        assert_eq!(folder.call("run app"), alone);
+        let single_file_result = folder.call("run app/later.yaml");
+        assert!(single_file_result.2.starts_with("error: app/later.yaml: line "), "{single_file_result:?}");
+        assert_eq!(folder.call("run app"), single_file_result);
     }
     folder.write("bad.yaml", "services:\n  web:\n    scale: many\n");
     folder.fails("run compose.yaml bad.yaml", "error: bad.yaml: line 3, column 12, services.web.scale: ");
@@ -113,16 +113,16 @@ fn a_log_beyond_a_limit_is_refused_until_the_flag_raises_it() {
         "tasks.yaml",
         &format!("version: 1\nnodes: [{{}}]\nworkload:\n- tasks:\n{}", "  - work: 1\n".repeat(20_010)),
     );
-    for (file, has) in [
+    for (file, excess) in [
         ("jobs.swf", "more than 20000 lines"),
         ("rows.csv", "more than 20000 lines"),
         ("comments.swf", "more than 2.5MB"),
         ("line.csv", "a line of more than 0.05MB"),
         ("tasks.yaml", "more than 20000 tasks"),
     ] {
-        let said =
-            format!("error: {file}: it has {has}: raise the limit with --max-memory, such as --max-memory 20MB\n");
-        folder.fails(&format!("run {file} --max-memory 10MB"), &said);
+        let expected =
+            format!("error: {file}: it has {excess}: raise the limit with --max-memory, such as --max-memory 20MB\n");
+        folder.fails(&format!("run {file} --max-memory 10MB"), &expected);
         folder.ok(&format!("run {file} --max-memory 0.1G"));
     }
     folder.fails("import swf jobs.swf --max-memory 10MB", "more than 20000 lines");
@@ -139,21 +139,21 @@ fn tasks_that_pile_up_end_at_the_memory_limit() {
     folder.write("floods.yaml", "{version: 1, scenario: flood.yaml, seeds: 2}");
     folder.write("plan.yaml", "{version: 1, scenario: pile.yaml, seeds: 2}");
     folder.write("calm.yaml", &folder.read("flood.yaml").replace("fixed: 1s", "fixed: 1us"));
-    let wait = "more than 10000 tasks wait";
-    let memory = "more memory than the limit of 10MB";
-    let at_once = "workload.0: about 360000000 tasks arrive, 100000 times as fast as they can end";
-    for (words, said) in [
-        ("run flood.yaml", at_once),
-        ("race flood.yaml --policy queue=fcfs,sjf", at_once),
-        ("sweep floods.yaml --threads 1", at_once),
-        ("race flood.yaml --until 500ms --policy queue_limit=1,2", memory), // sheds load, so it begins
-        ("run pile.yaml", wait),
-        ("sweep plan.yaml --threads 1", wait),
-        ("run calm.yaml --format csv -o out.csv", memory),
-        ("race pile.yaml --policy queue=fcfs,sjf", memory),
-        ("hunt pile.yaml --threads 1", memory),
+    let backlog_error = "more than 10000 tasks wait";
+    let memory_error = "more memory than the limit of 10MB";
+    let upfront_error = "workload.0: about 360000000 tasks arrive, 100000 times as fast as they can end";
+    for (args, expected) in [
+        ("run flood.yaml", upfront_error),
+        ("race flood.yaml --policy queue=fcfs,sjf", upfront_error),
+        ("sweep floods.yaml --threads 1", upfront_error),
+        ("race flood.yaml --until 500ms --policy queue_limit=1,2", memory_error), // Sheds load, so it is not rejected up front.
+        ("run pile.yaml", backlog_error),
+        ("sweep plan.yaml --threads 1", backlog_error),
+        ("run calm.yaml --format csv -o out.csv", memory_error),
+        ("race pile.yaml --policy queue=fcfs,sjf", memory_error),
+        ("hunt pile.yaml --threads 1", memory_error),
     ] {
-        folder.fails(&format!("{words} --max-memory 10MB"), said);
+        folder.fails(&format!("{args} --max-memory 10MB"), expected);
     }
     assert!(
         fs::read_dir(&folder.0).unwrap().all(|file| !file.unwrap().file_name().to_string_lossy().starts_with("out"))
@@ -173,9 +173,9 @@ fn a_stored_scenario_of_any_length_runs_again() {
         let scenario = folder.ok(&format!("show runs.db {run} --format scenario"));
         assert_eq!(scenario.len() > switchyard::scenario::TEXT_LIMIT, run == 1);
         folder.write("shown", &scenario);
-        let again = folder.command("run -").stdin(File::open(folder.0.join("shown")).unwrap()).output().unwrap();
+        let rerun = folder.command("run -").stdin(File::open(folder.0.join("shown")).unwrap()).output().unwrap();
         let fingerprint = folder.rows("runs.db", &format!("SELECT fingerprint FROM runs WHERE run = {run}"));
-        assert!(String::from_utf8_lossy(&again.stdout).contains(&fingerprint), "{again:?}");
+        assert!(String::from_utf8_lossy(&rerun.stdout).contains(&fingerprint), "{rerun:?}");
     }
 }
 

@@ -7,8 +7,8 @@ use super::check_cli::call;
 use serde_json::Value;
 
 #[test]
-fn the_exit_code_says_whether_a_promise_is_broken() {
-    for (words, code, said) in [
+fn exit_code_reports_whether_a_property_is_violated() {
+    for (args, code, expected) in [
         ("run lock-without-fencing", 3, "token"),
         ("run lock-with-fencing", 0, "token"),
         ("run lock-with-fencing --set store.recipe.fencing=false", 3, "token"),
@@ -35,18 +35,18 @@ fn the_exit_code_says_whether_a_promise_is_broken() {
         ("draw leader-crash", 1, "the playground draws it"),
         ("list experiment", 0, "live-partial-5"),
     ] {
-        let (ended, out, error) = call(words, "");
-        assert_eq!(ended, code, "{words}: {out}{error}");
-        assert!(if code == 1 { &error } else { &out }.contains(said), "{words}: {out}{error}");
+        let (exit_code, out, error) = call(args, "");
+        assert_eq!(exit_code, code, "{args}: {out}{error}");
+        assert!(if code == 1 { &error } else { &out }.contains(expected), "{args}: {out}{error}");
     }
 }
 
 #[test]
-fn a_catch_is_the_same_on_any_number_of_threads_and_runs_from_its_link() {
-    let catch = |threads| call(&format!("hunt zab-no-trunc --json --threads {threads}"), "").1;
-    assert_eq!(catch(1), catch(7));
-    let catch: Value = serde_json::from_str(&catch(1)).unwrap();
-    let (code, out, _) = call(&format!("run {}", catch["link"].as_str().unwrap()), "");
+fn counterexample_is_independent_of_thread_count_and_runs_from_its_link() {
+    let hunt = |threads| call(&format!("hunt zab-no-trunc --json --threads {threads}"), "").1;
+    assert_eq!(hunt(1), hunt(7));
+    let counterexample: Value = serde_json::from_str(&hunt(1)).unwrap();
+    let (code, out, _) = call(&format!("run {}", counterexample["link"].as_str().unwrap()), "");
     assert!(code == 3, "{out}");
     assert!(out.contains("state machine safety"), "{out}");
 }
@@ -60,18 +60,18 @@ fn a_history_from_standard_input_is_drawn_with_its_names_as_text() {
 }
 
 #[test]
-fn run_reads_either_kind_from_standard_input_and_a_breach_that_is_not_expected_ends_with_3() {
+fn run_reads_experiments_and_scenarios_from_stdin_and_exits_3_on_an_unexpected_violation() {
     assert_eq!(call("run -", "{version: 1, schedule: {control: raft, steps: [timeout n1]}}").0, 0);
-    let broken = "version: 1\nuntil: 2s\ncontrol: primary_backup\nnodes: []
+    let violating_scenario = "version: 1\nuntil: 2s\ncontrol: primary_backup\nnodes: []
 script: [{at: 0s, drift: {node: n1, rate: 0.5}}, {at: 1s, partition: [[n1], [n2, n3]]}]\n";
-    let (code, out, _) = call("run -", broken);
+    let (code, out, _) = call("run -", violating_scenario);
     assert!(code == 3, "{out}");
     assert!(out.contains("leaves the protocol's assumptions"), "{out}");
-    assert_eq!(call("run -", &format!("{broken}expect: {{control.broken: {{min: 1}}}}")).0, 0);
+    assert_eq!(call("run -", &format!("{violating_scenario}expect: {{control.broken: {{min: 1}}}}")).0, 0);
 }
 
 #[test]
-fn an_eventual_store_holds_and_still_names_what_is_not_linearizable() {
+fn eventually_consistent_store_passes_and_reports_the_non_linearizable_operation() {
     let (code, out, _) = call("run version-vectors --json", "");
     let verdict = &serde_json::from_str::<Value>(&out).unwrap()["verdict"];
     assert!(code == 0, "{verdict}");

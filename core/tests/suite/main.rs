@@ -1,9 +1,6 @@
-//! The command line, and what needs several crates side by side, a module for each subject:
-//! `cargo test -p switchyard --features cli --test suite released::`.
+//! Integration tests of the command line and of features that span several crates, with a module for each topic. Run one with `cargo test -p switchyard --features cli --test suite released::`.
 //!
-//! Each crate's tests are one program, because every test program is linked by itself, and in wasm is bound and started in a browser
-//! of its own. `million.rs` stands apart: it counts what its process allocates. In the browser they run in a worker: the
-//! driver gives up on a page whose own thread is busy for 30 s.
+//! Each crate's tests form one binary, because every test binary is linked separately and, for wasm, needs its own bindings and browser. `million.rs` is separate because it counts its process's allocations. In the browser the tests run in a web worker, because the driver gives up on a page whose main thread is busy for 30 s.
 
 #![allow(clippy::unwrap_used)]
 

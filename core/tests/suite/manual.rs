@@ -34,29 +34,28 @@ fn bash(script: &str, folder: &Path) -> (Option<i32>, String) {
     (output.status.code(), String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-/// The calls of `switchyard` in `script`, made to end before they do anything: clap refuses an unknown flag or a bad value
-/// before it comes to `--help`.
+/// Returns the `switchyard` commands in `script` with `--help` appended, so that they are parsed but not executed. clap rejects an unknown flag or an invalid value before it reaches `--help`.
 fn parsed_only(script: &str) -> String {
     let script = script.replace("\\\n", " ");
     let calls = script.lines().filter(|line| line.starts_with("switchyard "));
     calls.map(|line| format!("{} --help\n", line.split(['#', '|', '>', '&']).next().unwrap_or(line))).collect()
 }
 
-/// What is wrong with the examples of a chapter.
-fn faults(chapter: &Path) -> Vec<String> {
+/// Runs the examples in `chapter` and returns a description of each failure.
+/*>>example_failures*/ fn faults(chapter: &Path) -> Vec<String> {
     switchyard::script::install();
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("manual").join(chapter.file_stem().unwrap());
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).unwrap();
-    let mut faults = Vec::new();
+    let mut failures = Vec::new();
     let mut output = String::new();
     for block in fs::read_to_string(chapter).unwrap().split("\n```").skip(1).step_by(2) {
-        let (head, body) = block.split_once('\n').unwrap();
-        let (language, option) = head.split_once(',').unwrap_or((head, ""));
-        let fault = match (language, option.split_once('=').unwrap_or((option, ""))) {
-            (_, ("file", name)) => fs::write(folder.join(name), format!("{body}\n")).err().map(|it| it.to_string()),
+        let (info_string, body) = block.split_once('\n').unwrap();
+        let (language, option) = info_string.split_once(',').unwrap_or((info_string, ""));
+        let failure = match (language, option.split_once('=').unwrap_or((option, ""))) {
+            (_, ("file", name)) => fs::write(folder.join(name), format!("{body}\n")).err().map(|error| error.to_string()),
             ("yaml", _) => {
-                Scenario::parse(body).err().filter(|_| LabInput::open(body).is_err()).map(|it| it.to_string())
+                Scenario::parse(body).err().filter(|_| LabInput::open(body).is_err()).map(|error| error.to_string())
             }
             ("sh", (option, value)) => {
                 let script = if option == "needs" { parsed_only(body) } else { body.to_owned() };
@@ -71,9 +70,9 @@ fn faults(chapter: &Path) -> Vec<String> {
                 .map(|line| format!("{line:?} is not in\n{output}")),
             _ => None,
         };
-        faults.extend(fault.map(|fault| format!("{}:\n{body}\n=> {fault}", chapter.display())));
+        failures.extend(failure.map(|failure| format!("{}:\n{body}\n=> {failure}", chapter.display())));
     }
-    faults
+    failures
 }
 
 #[test]
@@ -81,8 +80,8 @@ fn every_example_runs() {
     let manual = fs::read_dir(repository().join("static/manual/en")).unwrap().map(|entry| entry.unwrap().path());
     let chapters: Vec<PathBuf> = manual.chain([repository().join("README.md")]).collect();
     assert!(chapters.len() > 20);
-    let faults: Vec<_> = chapters.iter().flat_map(|chapter| faults(chapter)).collect();
-    assert!(faults.is_empty(), "{}", faults.join("\n\n"));
+    let failures: Vec<_> = chapters.iter().flat_map(|chapter| faults(chapter)).collect();
+    assert!(failures.is_empty(), "{}", failures.join("\n\n"));
 }
 
 #[test]

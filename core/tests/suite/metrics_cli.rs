@@ -1,4 +1,4 @@
-//! A run for Prometheus and for readers of traces. The tests with Prometheus itself run where it is installed.
+//! Tests the export of runs to Prometheus and OpenTelemetry. Tests that need Prometheus itself run only if it is installed.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -13,8 +13,8 @@ use std::process::{Command, Stdio};
 
 const MANUAL: &str = include_str!("../../../static/manual/en/prometheus.md");
 
-/// It has all that the dashboard shows, and an alarm of each kind.
-const WATCHED: &str = r#"
+/// A scenario that produces every metric on the dashboard and has an alarm of each kind.
+/*>>MONITORED_SCENARIO*/ const WATCHED: &str = r#"
 version: 1
 title: 'a "b" \ c'
 until: 10s
@@ -33,24 +33,24 @@ alarms:
   - {name: Burn, metric: burn_rate, objective: 0.99, above: 0, over: 12m}
 "#;
 
-fn watched(name: &str) -> Folder {
+/*>>folder_with_scenario*/ fn watched(name: &str) -> Folder {
     let folder = Folder::new(name);
     folder.write("watched.yaml", WATCHED);
     folder
 }
 
-/// The status line with the headers, and the body.
+/// Sends an HTTP GET request and returns the response's head (status line and headers) and body.
 fn get(address: &str, path: &str) -> Option<(String, String)> {
     let mut stream = TcpStream::connect(address).ok()?;
-    let mut answer = String::new();
+    let mut response = String::new();
     stream.write_all(format!("GET {path} HTTP/1.0\r\nHost: {address}\r\n\r\n").as_bytes()).ok()?;
-    stream.read_to_string(&mut answer).ok()?;
-    answer.split_once("\r\n\r\n").map(|(head, body)| (head.to_owned(), body.to_owned()))
+    stream.read_to_string(&mut response).ok()?;
+    response.split_once("\r\n\r\n").map(|(head, body)| (head.to_owned(), body.to_owned()))
 }
 
-/// A live run, and its address.
-fn serve(folder: &Folder, words: &str) -> (Running, String) {
-    let mut running = folder.start(&format!("run {words} --metrics 127.0.0.1:0"));
+/// Starts a run that serves live metrics, and returns the process and its address.
+fn serve(folder: &Folder, args: &str) -> (Running, String) {
+    let mut running = folder.start(&format!("run {args} --metrics 127.0.0.1:0"));
     let mut line = String::new();
     BufReader::new(running.0.stderr.as_mut().unwrap()).read_line(&mut line).unwrap();
     let address = line.trim().strip_prefix("serving http://").and_then(|rest| rest.strip_suffix("/metrics"));
@@ -61,11 +61,11 @@ fn has_prometheus() -> bool {
     ["prometheus", "promtool"].into_iter().all(switchyard_support::scope::has_program)
 }
 
-fn promtool(folder: &Folder, words: &str, input: &str) {
+fn promtool(folder: &Folder, args: &str, input: &str) {
     let mut command = Command::new("promtool");
-    command.args(words.split(' ')).current_dir(&folder.0).stdin(File::open(folder.0.join(input)).unwrap());
+    command.args(args.split(' ')).current_dir(&folder.0).stdin(File::open(folder.0.join(input)).unwrap());
     let output = command.output().unwrap();
-    assert!(output.status.success(), "{words}: {output:?}");
+    assert!(output.status.success(), "{args}: {output:?}");
 }
 
 fn dashboard_panels(folder: &Folder) -> Vec<Value> {
@@ -80,7 +80,7 @@ fn manual_call(option: &str) -> &'static str {
 
 struct Prometheus {
     address: String,
-    /// The moment that queries are about, in seconds since 1970; empty for the present.
+    /// The evaluation time of queries in Unix seconds, or an empty string for the current time.
     time: String,
     _process: Running,
 }
@@ -96,16 +96,16 @@ impl Prometheus {
         Self { address, time: String::new(), _process: process }
     }
 
-    /// The values of a query, but for NaN.
-    fn ask(&self, query: &str) -> Vec<f64> {
+    /// Evaluates a PromQL query and returns its values, without any NaN.
+    /*>>query*/ fn ask(&self, query: &str) -> Vec<f64> {
         let query: String = query.bytes().map(|byte| format!("%{byte:02x}")).collect();
         let (_, body) = get(&self.address, &format!("/api/v1/query?query={query}&time={}", self.time)).unwrap();
-        let answer: Value = serde_json::from_str(&body).unwrap();
-        let series = answer["data"]["result"].as_array().unwrap_or_else(|| panic!("{body}"));
+        let response: Value = serde_json::from_str(&body).unwrap();
+        let series = response["data"]["result"].as_array().unwrap_or_else(|| panic!("{body}"));
         series
             .iter()
-            .map(|it| it["value"][1].as_str().unwrap().parse().unwrap())
-            .filter(|it: &f64| !it.is_nan())
+            .map(|series| series["value"][1].as_str().unwrap().parse().unwrap())
+            .filter(|value: &f64| !value.is_nan())
             .collect()
     }
 
@@ -128,12 +128,12 @@ impl Prometheus {
         }
     }
 
-    /// Every query of the dashboard and of the alert rules has data, and the last values are those of the report.
-    fn agrees_with(&self, folder: &Folder) {
+    /// Asserts that every query of the dashboard and the alert rules has data, and that the final values match the run's report.
+    /*>>assert_matches_run*/ fn agrees_with(&self, folder: &Folder) {
         let panels = dashboard_panels(folder);
-        let targets = panels.iter().flat_map(|it| it["targets"].as_array().unwrap());
+        let targets = panels.iter().flat_map(|panel| panel["targets"].as_array().unwrap());
         let mut queries: Vec<_> =
-            targets.map(|it| it["expr"].as_str().unwrap().replace("$__rate_interval", "2m")).collect();
+            targets.map(|target| target["expr"].as_str().unwrap().replace("$__rate_interval", "2m")).collect();
         let rules = folder.ok("run watched.yaml --format alert-rules");
         let rules = rules.lines().filter_map(|line| line.trim().strip_prefix("expr: "));
         queries.extend(rules.map(|rule| serde_json::from_str::<String>(rule).unwrap()));
@@ -162,7 +162,7 @@ fn prometheus_takes_a_backfilled_run_and_its_rules() {
 }
 
 #[test]
-fn a_burn_rate_fires_when_all_requests_fail_and_only_then_at_any_usual_scrape_interval() {
+fn burn_rate_alert_fires_only_during_the_outage_at_common_scrape_intervals() {
     if !has_prometheus() {
         return;
     }
@@ -204,7 +204,7 @@ fn prometheus_scrapes_a_live_run() {
         return;
     }
     let folder = watched("scraped");
-    // Prometheus takes five seconds to its first scrape, so the run starts after that, at an address that is known before.
+    // Prometheus needs five seconds until its first scrape, so choose the address now and start the run after that scrape.
     let address = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().to_string();
     let job = format!("{{job_name: run, scrape_interval: 300ms, static_configs: [{{targets: ['{address}']}}]}}");
     let prometheus = Prometheus::start(&folder, &format!("scrape_configs: [{job}]"));
@@ -275,20 +275,20 @@ fn a_live_run_keeps_to_its_speed_and_serves_nothing_but_metrics() {
     assert!(get(&address, "/metrics").unwrap().1.contains("\nswitchyard_simulated_seconds 0.0"));
     assert!(get(&address, "/other").unwrap().0.contains("404"));
     folder.fails(&format!("run watched.yaml --metrics {address}"), "cannot be used");
-    for words in ["--speed 2", "--metrics 127.0.0.1:0 --speed 0", "--metrics 127.0.0.1:0 --speed NaN", "--every 1us"] {
-        assert_eq!(folder.call(&format!("run watched.yaml {words}")).0, 2, "{words}");
+    for args in ["--speed 2", "--metrics 127.0.0.1:0 --speed 0", "--metrics 127.0.0.1:0 --speed NaN", "--every 1us"] {
+        assert_eq!(folder.call(&format!("run watched.yaml {args}")).0, 2, "{args}");
     }
 }
 
 #[test]
-fn looking_at_a_run_does_not_change_it() {
+fn monitoring_does_not_change_a_run() {
     let folder = watched("unchanged");
-    for (run, words) in (1..).zip(["watched.yaml", "convoy-fcfs", "crash-and-recovery"]) {
-        let plain = folder.ok(&format!("run {words} --format json"));
+    for (run, args) in (1..).zip(["watched.yaml", "convoy-fcfs", "crash-and-recovery"]) {
+        let plain = folder.ok(&format!("run {args} --format json"));
         folder.ok(&format!(
-            "run {words} --format openmetrics --every 700ms --metrics 127.0.0.1:0 --speed 1000 --store runs.db"
+            "run {args} --format openmetrics --every 700ms --metrics 127.0.0.1:0 --speed 1000 --store runs.db"
         ));
-        assert!(folder.ok(&format!("show runs.db {run} --format json")) == plain, "{words}");
+        assert!(folder.ok(&format!("show runs.db {run} --format json")) == plain, "{args}");
     }
 }
 
@@ -333,9 +333,9 @@ fn every_task_is_a_span_below_its_request_and_above_its_attempts() {
         assert!(from <= to, "{span}");
         assert!(to <= 110_000_000_000, "{span}");
         let parent = span["parentSpanId"].as_str().map(|id| by_id[id]);
-        let above = BTreeMap::from([("attempt", "task web"), ("task web", "request")]);
-        assert_eq!(parent.and_then(|it| it["name"].as_str()), above.get(span["name"].as_str().unwrap()).copied());
-        assert!(parent.is_none_or(|it| it["traceId"] == span["traceId"] && nanos(it, "startTimeUnixNano") <= from));
+        let parent_names = BTreeMap::from([("attempt", "task web"), ("task web", "request")]);
+        assert_eq!(parent.and_then(|parent| parent["name"].as_str()), parent_names.get(span["name"].as_str().unwrap()).copied());
+        assert!(parent.is_none_or(|parent| parent["traceId"] == span["traceId"] && nanos(parent, "startTimeUnixNano") <= from));
     }
     let report: Value = serde_json::from_str(&folder.ok("run watched.yaml --format json")).unwrap();
     let tasks = spans.iter().filter(|span| span["name"] == "task web").count();

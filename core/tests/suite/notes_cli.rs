@@ -1,4 +1,4 @@
-//! Notes reach standard error and the JSON of every command that runs a scenario.
+//! Tests that notes (warnings) reach standard error and the JSON output of every command that runs a scenario.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 const REASON: &str = "has no effect, because backfilling chooses the node of each task itself";
 
 #[test]
-fn each_command_tells_a_note_once() {
+fn each_command_prints_a_note_once() {
     let folder = Folder::new("notes");
     let policies = "policies: {binding: late, queue: easy, place: best_fit}";
     folder.write(
@@ -17,17 +17,17 @@ fn each_command_tells_a_note_once() {
         &format!("{{version: 1, until: 2s, nodes: [{{}}], workload: [{{tasks: [{{work: 1}}]}}], {policies}}}"),
     );
     folder.write("plan.yaml", "{version: 1, scenario: s.yaml, vary: {queue: [fcfs, easy]}, seeds: 2}");
-    for (words, lane) in [
+    for (args, lane) in [
         ("run s.yaml", None),
         ("race s.yaml --policy queue=easy,conservative", None),
         ("race s.yaml --policy queue=fcfs,easy", Some("easy")),
         ("sweep plan.yaml", Some("easy")),
     ] {
-        let (code, out, told) = folder.call(&format!("{words} --format json"));
-        let under = lane.map_or_else(String::new, |lane| format!("under {lane}, "));
-        let notes: Vec<_> = told.lines().filter_map(|line| line.strip_prefix("note: ")).collect();
-        assert_eq!(code, 0, "{words}");
-        assert_eq!(notes, vec![&*format!("{under}policies.place: {REASON}")], "{words}");
+        let (code, out, stderr) = folder.call(&format!("{args} --format json"));
+        let prefix = lane.map_or_else(String::new, |lane| format!("under {lane}, "));
+        let notes: Vec<_> = stderr.lines().filter_map(|line| line.strip_prefix("note: ")).collect();
+        assert_eq!(code, 0, "{args}");
+        assert_eq!(notes, vec![&*format!("{prefix}policies.place: {REASON}")], "{args}");
         let note = &serde_json::from_str::<Value>(&out).unwrap()["notes"][0];
         assert_eq!(json!([note["lane"], note["path"], note["reason"]]), json!([lane, "policies.place", REASON]));
     }
@@ -46,13 +46,13 @@ fn json_has_the_notes_of_an_importer() {
 #[test]
 fn a_search_names_its_default_condition() {
     let folder = Folder::new("default-condition");
-    for (words, expected) in [
+    for (args, expected) in [
         ("hunt convoy-fcfs --seeds 1", "looking for 'p99 above 2 s'"),
         ("futures convoy-fcfs --samples 1", "looking for 'p99 above 2 s'"),
         ("hunt first-election --seeds 1", "looking for 'a property is violated'"),
     ] {
-        let told = folder.call(words).2;
-        assert!(told.contains(expected), "{words}: {told}");
+        let stderr = folder.call(args).2;
+        assert!(stderr.contains(expected), "{args}: {stderr}");
     }
 }
 
@@ -61,8 +61,8 @@ fn a_step_that_cannot_be_taken_gets_a_note_and_a_random_fault_gets_none() {
     let folder = Folder::new("skipped-step");
     let script = "script: [{at: 1s, crash: w1}, {at: 2s, crash: w1}], faults: {random: {worker_crash: 9}, until: 8s}";
     folder.write("s.yaml", &format!("{{version: 1, until: 9s, nodes: [{{count: 2}}], {script}}}"));
-    let (_, out, told) = folder.call("run s.yaml --set faults.random.worker_crash=0 --format json");
-    assert!(told.starts_with("note: script.1: was skipped at 2s, because w1 "), "{told}");
+    let (_, out, stderr) = folder.call("run s.yaml --set faults.random.worker_crash=0 --format json");
+    assert!(stderr.starts_with("note: script.1: was skipped at 2s, because w1 "), "{stderr}");
     assert_eq!(serde_json::from_str::<Value>(&out).unwrap()["notes"][0]["path"], "script.1");
     assert_eq!(folder.call("run s.yaml --set script=[]").2, "");
 }

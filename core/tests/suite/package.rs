@@ -1,13 +1,13 @@
-//! What `cargo package` takes along.
+//! Tests that `cargo package` includes every file that a crate needs.
 
 #![cfg(unix)]
 
 use std::fs;
 use std::path::Path;
 
-/// The paths that the sources below `folder` compile in, up to their first variable part.
+/// Returns the paths that the sources below `folder` embed with `static_text!`, each up to its first variable part.
 fn compiled_in(folder: &Path) -> Vec<String> {
-    let of = |path: &Path| {
+    let embedded_paths = |path: &Path| {
         if path.is_dir() {
             compiled_in(path)
         } else {
@@ -17,7 +17,7 @@ fn compiled_in(folder: &Path) -> Vec<String> {
             code.split("static_text!(\"").skip(1).map(|rest| rest.split('"').next().unwrap().to_owned()).collect()
         }
     };
-    fs::read_dir(folder).unwrap().flat_map(|entry| of(&entry.unwrap().path())).collect()
+    fs::read_dir(folder).unwrap().flat_map(|entry| embedded_paths(&entry.unwrap().path())).collect()
 }
 
 #[test]
@@ -33,7 +33,7 @@ fn each_package_includes_its_licences_and_every_file_that_is_compiled_in() {
         for name in ["LICENSE-MIT", "LICENSE-APACHE"] {
             let text = fs::read_to_string(core.with_file_name(name)).unwrap();
             assert!(
-                fs::read_to_string(package.join(name)).is_ok_and(|it| it == text),
+                fs::read_to_string(package.join(name)).is_ok_and(|copy| copy == text),
                 "{name} of {}",
                 package.display()
             );

@@ -60,7 +60,7 @@ fn a_stored_sweep_has_percentiles_in_every_format() {
 }
 
 #[test]
-fn a_race_says_how_many_seeds_have_a_value() {
+fn race_reports_how_many_seeds_have_a_value() {
     let folder = Folder::new("missing-percentiles");
     let text = folder.ok("race protocols-crash --policy script.1.crash=n1,n2 --until 1400ms --seeds 3 --percentiles");
     assert_has_row(&text, "seeds counted 3 0");

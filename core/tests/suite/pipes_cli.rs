@@ -8,11 +8,11 @@ use super::store_cli::{Folder, Running, eventually};
 const LOAD: &str =
     "version: 1\nnodes: [{}]\nworkload: [{arrivals: {deterministic: {every: 1s}}, service: {fixed: 1ms}}]\n";
 
-/// The exit code of a call whose standard output and error are closed from the start.
-fn unread(folder: &Folder, words: &str) -> Option<i32> {
+/// Runs a command whose standard output and standard error are closed pipes, and returns its exit code.
+/*>>run_with_closed_pipes*/ fn unread(folder: &Folder, args: &str) -> Option<i32> {
     let closed = || std::io::pipe().unwrap().1;
-    let mut running = Running(folder.command(words).stdout(closed()).stderr(closed()).spawn().unwrap());
-    eventually(words, || running.0.try_wait().unwrap().is_some());
+    let mut running = Running(folder.command(args).stdout(closed()).stderr(closed()).spawn().unwrap());
+    eventually(args, || running.0.try_wait().unwrap().is_some());
     running.0.wait().unwrap().code()
 }
 
@@ -28,7 +28,7 @@ fn a_closed_pipe_changes_no_exit_code() {
         let codes = ["met", "unmet"].map(|file| unread(&folder, &format!("run {file}.yaml --format {format}")));
         assert_eq!(codes, [Some(0), Some(1)], "{format}");
     }
-    for (words, code) in [
+    for (args, code) in [
         ("run lock-without-fencing", 3),
         ("hunt zab-no-trunc", 3),
         ("explore two-phase-commit-hasty", 3),
@@ -41,13 +41,13 @@ fn a_closed_pipe_changes_no_exit_code() {
         ("race noted.csv --policy queue=fcfs,sjf -o race.txt", 0),
         ("schema", 0),
     ] {
-        assert_eq!(unread(&folder, words), Some(code), "{words}");
+        assert_eq!(unread(&folder, args), Some(code), "{args}");
     }
     assert!(folder.read("race.txt").contains("sjf"));
 }
 
 #[test]
-fn a_run_outlives_its_reader_only_for_the_store() {
+fn run_continues_after_a_closed_pipe_only_when_storing() {
     let folder = Folder::new("unread");
     folder.write("load.yaml", LOAD);
     assert_eq!(unread(&folder, "run load.yaml --until 1000000h --format ndjson"), Some(0));

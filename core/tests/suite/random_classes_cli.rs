@@ -64,7 +64,7 @@ struct Student {
 
 /// A row of the output.
 #[derive(Debug)]
-struct Mark {
+/*>>GradeRow*/ struct Mark {
     name: String,
     score: String,
     id: String,
@@ -79,27 +79,27 @@ fn no_student_disappears_and_nobody_gets_another_students_points() {
         let context = format!("seed {seed}, {layout:?}; the input is {}", folder.join(argument).display());
         let [gradebook, _] = call(&folder, &format!("class {argument} --format gradebook"));
         check(&students, &parse_gradebook(&gradebook), &format!("class, {context}"));
-        // To `grade`, a text is one submission.
+        // Skip plain text, which `grade` treats as a single submission.
         if !matches!(layout, Layout::Text(_)) {
             let (rows, _) = grades(&folder, &format!("queues {argument}"), &["student", "score", "id"]);
-            let marks: Vec<_> = rows.iter().map(|row| parse_grade(row)).collect();
-            check(&students, &marks, &format!("grade, {context}"));
+            let grade_rows: Vec<_> = rows.iter().map(|row| parse_grade(row)).collect();
+            check(&students, &grade_rows, &format!("grade, {context}"));
         }
     }
 }
 
-fn check(students: &[Student], marks: &[Mark], context: &str) {
-    assert!(marks.len() >= students.len(), "a student has disappeared: {context}");
+fn check(students: &[Student], grade_rows: &[Mark], context: &str) {
+    assert!(grade_rows.len() >= students.len(), "a student has disappeared: {context}");
     // Later attempts that cannot be matched follow the students as rows of their own.
-    for (index, mark) in marks.iter().enumerate() {
-        let context = format!("{mark:?} in row {index}: {context}");
+    for (index, grade_row) in grade_rows.iter().enumerate() {
+        let context = format!("{grade_row:?} in row {index}: {context}");
         let retried =
-            || students.iter().find(|student| student.attempts.len() > 1 && mark.name.starts_with(&student.name));
+            || students.iter().find(|student| student.attempts.len() > 1 && grade_row.name.starts_with(&student.name));
         let student = students.get(index).or_else(retried).unwrap_or_else(|| panic!("not a student: {context}"));
-        assert!(mark.name.starts_with(&student.name), "expected {}: {context}", student.name);
-        assert!(["", &student.true_id, &student.user].contains(&&*mark.id), "a wrong id: {context}");
-        if student.needs_score || !mark.score.is_empty() {
-            assert_eq!(mark.score, u8::from(student.has_solved).to_string(), "{context}");
+        assert!(grade_row.name.starts_with(&student.name), "expected {}: {context}", student.name);
+        assert!(["", &student.true_id, &student.user].contains(&&*grade_row.id), "a wrong id: {context}");
+        if student.needs_score || !grade_row.score.is_empty() {
+            assert_eq!(grade_row.score, u8::from(student.has_solved).to_string(), "{context}");
         }
     }
 }
@@ -198,11 +198,11 @@ fn borrow_files(files: &BTreeMap<String, Vec<u8>>) -> Vec<(&str, &[u8])> {
 }
 
 fn parse_gradebook(csv: &str) -> Vec<Mark> {
-    let to_mark = |mut row: BTreeMap<String, String>| {
+    let to_grade_row = |mut row: BTreeMap<String, String>| {
         let mut take = |column: &str| row.remove(column).unwrap_or_default();
         Mark { name: take("Student"), score: take("queues"), id: take("ID") }
     };
-    csv::Reader::from_reader(csv.as_bytes()).deserialize().map(Result::unwrap).map(to_mark).collect()
+    csv::Reader::from_reader(csv.as_bytes()).deserialize().map(Result::unwrap).map(to_grade_row).collect()
 }
 
 fn parse_grade(row: &str) -> Mark {

@@ -1,7 +1,6 @@
-//! What was released goes on working: files, links, codes and calls as people have them, and the names in outputs that
-//! other programs read. `tests/released` has a folder for each release; its README says how the next one comes in.
+//! Backward compatibility tests: files, links, completion codes and command lines from earlier releases keep working, and the field names that other programs read stay in the outputs. `tests/released` has a folder for each release, and its README explains how to add one.
 //!
-//! Figures may change, for a wrong result may be corrected; no name may go.
+//! Numeric results may change, because a wrong result may be corrected, but no name may disappear.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -23,13 +22,13 @@ use switchyard::trace::{Candidate, Event, EventKind, Fingerprint, Sink, Site};
 use switchyard::world::World;
 use switchyard::{builtin, race};
 
-/// Events of one kind that are looked at in a run: what they carry depends on more than their kind.
+/// The number of events of each type to inspect per run. One is not enough, because events of a type vary in their fields.
 const SAMPLES: u32 = 60;
 
 /// The number of further seeds with which a scenario with a consensus protocol runs.
 const EXTRA_SEEDS: u64 = 3;
 
-/// The folders of all releases, the latest last.
+/// Returns the folders of all releases, oldest first.
 fn releases() -> Vec<PathBuf> {
     switchyard::script::install();
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released");
@@ -49,7 +48,7 @@ fn json(path: &Path) -> Vec<Value> {
     serde_json::from_str(&read(path)).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-fn word(value: &Value, key: &str) -> String {
+/*>>string_field*/ fn word(value: &Value, key: &str) -> String {
     value[key].as_str().unwrap_or_else(|| panic!("{key} of {value}")).to_owned()
 }
 
@@ -60,20 +59,20 @@ fn links_open_where_they_did() {
     for link in releases().iter().flat_map(|release| json(&release.join("links.json"))) {
         let name = word(&link, "name");
         let run = RunLink::decode(&word(&link, "link")).unwrap_or_else(|error| panic!("{name}: {error}"));
-        let read = &run.link;
-        assert_eq!(read.scenario.title, word(&link, "title"), "{name}");
-        let lanes = race::of_policies(&read.lanes);
+        let decoded = &run.link;
+        assert_eq!(decoded.scenario.title, word(&link, "title"), "{name}");
+        let lanes = race::of_policies(&decoded.lanes);
         assert_eq!(lanes.len() as u64, link["lanes"], "{name}");
         if !lanes.is_empty() {
-            race::lanes(&read.scenario, &lanes).unwrap_or_else(|refused| panic!("{name}: {refused}"));
+            race::lanes(&decoded.scenario, &lanes).unwrap_or_else(|error| panic!("{name}: {error}"));
         }
         if let Some(key) = link["exercise"].as_str() {
-            let exercise = exercise::of_scenario(&read.scenario).unwrap_or_else(|| panic!("{name}: of no exercise"));
-            let solved = exercise.grade(read.inputs()).is_ok_and(|grade| grade.is_solved(&exercise));
+            let exercise = exercise::of_scenario(&decoded.scenario).unwrap_or_else(|| panic!("{name}: of no exercise"));
+            let solved = exercise.grade(decoded.inputs()).is_ok_and(|grade| grade.is_solved(&exercise));
             assert!(exercise.key == key, "{name}");
             assert!(solved, "{name}");
         }
-        // Where the run differs from the shared one is told, and is no reason not to open it.
+        // A divergence from the shared run is reported, but does not prevent opening the link.
         let (session, _) = run.open().unwrap_or_else(|problem| panic!("{name}: {problem}"));
         assert_eq!(session.now().to_string(), word(&link, "at"), "{name}");
         assert_eq!(session.branches().len() as u64, link["branches"], "{name}");
@@ -81,21 +80,21 @@ fn links_open_where_they_did() {
 }
 
 #[test]
-fn codes_prove_what_they_proved() {
+fn released_completion_codes_still_verify() {
     let codes: Vec<_> = releases().iter().map(|release| read(&release.join("codes.txt"))).collect();
-    let refused = codes.iter().flat_map(|codes| codes.lines()).filter_map(|code| {
+    let rejections = codes.iter().flat_map(|codes| codes.lines()).filter_map(|code| {
         let is_puzzle = exercise::name_in(code).and_then(exercise::puzzle::solutions).is_some();
-        let refused = if is_puzzle { exercise::puzzle::verify(code).err()? } else { exercise::verify(code).err()? };
-        Some(format!("{code}: {refused}"))
+        let error = if is_puzzle { exercise::puzzle::verify(code).err()? } else { exercise::verify(code).err()? };
+        Some(format!("{code}: {error}"))
     });
-    let refused: Vec<_> = refused.collect();
-    // The head of core/session/src/exercise.rs says what to do.
-    assert!(refused.is_empty(), "{}", refused.join("\n"));
+    let rejections: Vec<_> = rejections.collect();
+    // If this fails, see the module comment of `core/session/src/exercise.rs`.
+    assert!(rejections.is_empty(), "{}", rejections.join("\n"));
 }
 
-/// `BLESS=1` writes the names that the latest release adds; those of earlier ones stay.
+/// Setting `BLESS=1` records the names that the latest release adds. The names of earlier releases are not rewritten.
 #[test]
-fn calls_end_as_they_did_and_every_name_in_an_output_is_there() {
+fn released_commands_keep_their_exit_codes_and_output_names() {
     let releases = releases();
     let mut earlier = BTreeSet::new();
     for release in &releases {
@@ -110,15 +109,15 @@ fn calls_end_as_they_did_and_every_name_in_an_output_is_there() {
             let text = names.difference(&earlier).map(|name| name.clone() + "\n").collect::<String>();
             fs::write(&file, text).expect("the file can be written");
         }
-        let known = read(&file);
-        let gone: Vec<_> = known.lines().filter(|name| !names.contains(*name)).collect();
-        assert!(!known.is_empty(), "gone from the outputs:\n{}", gone.join("\n"));
-        assert!(gone.is_empty(), "gone from the outputs:\n{}", gone.join("\n"));
-        earlier.extend(known.lines().map(str::to_owned));
+        let recorded = read(&file);
+        let missing: Vec<_> = recorded.lines().filter(|name| !names.contains(*name)).collect();
+        assert!(!recorded.is_empty(), "gone from the outputs:\n{}", missing.join("\n"));
+        assert!(missing.is_empty(), "gone from the outputs:\n{}", missing.join("\n"));
+        earlier.extend(recorded.lines().map(str::to_owned));
     }
 }
 
-/// A folder for what the calls of a release write, with copies of its databases: opening one may change it.
+/// Creates a scratch folder for the output of a release's commands. Its databases are copied there, because opening one may modify it.
 fn scratch_for(release: &Path) -> PathBuf {
     let scratch = Path::new(env!("CARGO_TARGET_TMPDIR")).join("releases");
     if scratch.exists() {
@@ -132,43 +131,42 @@ fn scratch_for(release: &Path) -> PathBuf {
     scratch
 }
 
-/// Calls the program as it was called then. A word `<FILE` is its standard input, `OUT` a file that it writes, and `NAME.db` a
-/// database that later calls find again.
+/// Replays a recorded command line and adds the names in its output to `names`. An argument `<FILE` is standard input, `OUT` is an output file, and `NAME.db` is a database shared with later commands.
 fn names_of_call(release: &Path, scratch: &Path, call: &Value, names: &mut BTreeSet<String>) {
-    let Some([code, kind, words @ ..]) = call.as_array().map(Vec::as_slice) else { panic!("{call}: expected a list") };
-    let words: Vec<_> = words.iter().map(|word| word.as_str().expect("words are texts")).collect();
-    let given = words.iter().find_map(|word| word.strip_prefix('<'));
-    let arguments = words.iter().filter(|word| !word.starts_with('<')).map(|word| match *word {
-        word if word == "OUT" || word.ends_with(".db") => scratch.join(word),
-        word => word.into(),
+    let Some([code, kind, args @ ..]) = call.as_array().map(Vec::as_slice) else { panic!("{call}: expected a list") };
+    let args: Vec<_> = args.iter().map(|arg| arg.as_str().expect("words are texts")).collect();
+    let stdin_file = args.iter().find_map(|arg| arg.strip_prefix('<'));
+    let arguments = args.iter().filter(|arg| !arg.starts_with('<')).map(|arg| match *arg {
+        arg if arg == "OUT" || arg.ends_with(".db") => scratch.join(arg),
+        arg => arg.into(),
     });
     let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
     command.args(arguments).current_dir(release).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().expect("cargo built the program");
-    let text = given.map(|given| read(&release.join(given))).unwrap_or_default();
+    let text = stdin_file.map(|stdin_file| read(&release.join(stdin_file))).unwrap_or_default();
     // A program that refuses its arguments reads nothing.
     let _ = child.stdin.take().expect("it is piped").write_all(text.as_bytes());
     let output = child.wait_with_output().expect("it ends");
-    let complaint = String::from_utf8_lossy(&output.stderr);
-    assert_eq!(output.status.code().map(i64::from), code.as_i64(), "{words:?}: {complaint}");
-    let printed = if words.contains(&"OUT") {
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    assert_eq!(output.status.code().map(i64::from), code.as_i64(), "{args:?}: {stderr}");
+    let printed = if args.contains(&"OUT") {
         read(&scratch.join("OUT"))
     } else {
         String::from_utf8(output.stdout).expect("outputs are texts")
     };
-    let command = words.first().copied().unwrap_or_default();
-    let parsed = || serde_json::from_str::<Value>(&printed).unwrap_or_else(|error| panic!("{words:?}: {error}"));
+    let command = args.first().copied().unwrap_or_default();
+    let parsed = || serde_json::from_str::<Value>(&printed).unwrap_or_else(|error| panic!("{args:?}: {error}"));
     match kind.as_str().expect("the second word says what is printed") {
-        "none" => assert!(printed.is_empty() && !complaint.is_empty(), "{words:?}: {printed}"),
-        "json" if command == "list" => list(&format!("list {}", words[1]), &parsed(), names),
+        "none" => assert!(printed.is_empty() && !stderr.is_empty(), "{args:?}: {printed}"),
+        "json" if command == "list" => list(&format!("list {}", args[1]), &parsed(), names),
         "json" => paths(command, &parsed(), names),
         "schema" => places("schema", &parsed(), &parsed(), &mut Vec::new(), names),
         "csv" => {
-            let head = printed.lines().next().expect("a table has a head");
-            names.extend(head.split(',').map(|column| format!("{command} {}: {column}", words[words.len() - 1])));
+            let header = printed.lines().next().expect("a table has a head");
+            names.extend(header.split(',').map(|column| format!("{command} {}: {column}", args[args.len() - 1])));
         }
-        "yaml" => drop(RunConfig::parse(&printed).unwrap_or_else(|error| panic!("{words:?}: {error}"))),
-        _ => assert!(!printed.trim().is_empty(), "{words:?}"),
+        "yaml" => drop(RunConfig::parse(&printed).unwrap_or_else(|error| panic!("{args:?}: {error}"))),
+        _ => assert!(!printed.trim().is_empty(), "{args:?}"),
     }
 }
 
@@ -182,7 +180,7 @@ fn names_of_runs(release: &Path, names: &mut BTreeSet<String>) {
     for file in files.iter().filter(|path| !is_list(path)) {
         let mut config = RunConfig::parse(&read(file)).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
         names_of_run(&config, names);
-        // Which reasons a protocol gives depends on the order of its messages, and a correction may change that order.
+        // Try more seeds, because the reasons in a protocol's events depend on its message order, which a bug fix may change.
         if config.scenario.is_replicated() {
             for seed in 1..=EXTRA_SEEDS {
                 config.scenario.seed = seed;
@@ -210,10 +208,10 @@ fn names_of_run(config: &RunConfig, names: &mut BTreeSet<String>) {
     paths("run", &serde_json::to_value(report).expect("a report is plain data"), names);
 }
 
-/// What an event is: its kind, where it happens, and the protocol's reason.
-type Sort = (Discriminant<EventKind>, Discriminant<Site>, Option<Discriminant<Why>>);
+/// The type of an event: its kind, the kind of site where it happened, and the consensus protocol's reason, if any.
+/*>>EventType*/ type Sort = (Discriminant<EventKind>, Discriminant<Site>, Option<Discriminant<Why>>);
 
-/// The names of the first events of each sort.
+/// A sink that collects the field names of the first `SAMPLES` events of each type.
 struct Samples {
     seen: Vec<(Sort, u32)>,
     names: BTreeSet<String>,
@@ -225,12 +223,12 @@ impl Sink for Samples {
             EventKind::Consensus { note } => Some(discriminant(&**note)),
             _ => None,
         };
-        let sort = (discriminant(&event.kind), discriminant(&event.site), note);
-        let place = self.seen.iter().position(|(known, _)| *known == sort).unwrap_or_else(|| {
-            self.seen.push((sort, 0));
+        let event_type = (discriminant(&event.kind), discriminant(&event.site), note);
+        let index = self.seen.iter().position(|(existing, _)| *existing == event_type).unwrap_or_else(|| {
+            self.seen.push((event_type, 0));
             self.seen.len() - 1
         });
-        let seen = &mut self.seen[place].1;
+        let seen = &mut self.seen[index].1;
         *seen += 1;
         if *seen <= SAMPLES {
             let line = serde_json::to_value(Line { event: &event, candidates }).expect("events are plain data");
@@ -240,7 +238,7 @@ impl Sink for Samples {
     }
 }
 
-/// Every path of a value with the type that is found there.
+/// Adds every JSON path in `value`, with its type, to `names`.
 fn paths(path: &str, value: &Value, names: &mut BTreeSet<String>) {
     let kind = match value {
         Value::Null => return,
@@ -259,46 +257,46 @@ fn paths(path: &str, value: &Value, names: &mut BTreeSet<String>) {
     names.insert(format!("{path}: {kind}"));
 }
 
-/// What can be chosen: entries by their keys, with the keys of their parameters and the words that these take.
+/// Adds the entries of a `switchyard list` output to `names`: their keys, their parameters' keys and the parameters' allowed values.
 fn list(path: &str, value: &Value, names: &mut BTreeSet<String>) {
     for entry in value.as_array().into_iter().flatten() {
         let path = format!("{path} {}", word(entry, "key"));
-        if let Some(words) = entry["values"].as_str().and_then(|values| values.strip_prefix("one of ")) {
-            names.extend(words.split(", ").map(|word| format!("{path} {word}")));
+        if let Some(choices) = entry["values"].as_str().and_then(|values| values.strip_prefix("one of ")) {
+            names.extend(choices.split(", ").map(|choice| format!("{path} {choice}")));
         }
         list(&path, &entry["params"], names);
         names.insert(path);
     }
 }
 
-/// Every place of a scenario that the schema knows, and every word that may stand there.
-fn places(path: &str, part: &Value, schema: &Value, above: &mut Vec<String>, names: &mut BTreeSet<String>) {
+/// Adds every scenario field path defined by the subschema `part`, and every enumerated value allowed there, to `names`.
+/*>>schema_paths*/ fn places(path: &str, part: &Value, schema: &Value, ancestors: &mut Vec<String>, names: &mut BTreeSet<String>) {
     let name = part["$ref"].as_str().and_then(|reference| reference.rsplit('/').next());
-    if let Some(name) = name.filter(|name| !above.iter().any(|known| known == name)) {
-        above.push(name.to_owned());
-        places(path, &schema["$defs"][name], schema, above, names);
-        above.pop();
+    if let Some(name) = name.filter(|name| !ancestors.iter().any(|existing| existing == name)) {
+        ancestors.push(name.to_owned());
+        places(path, &schema["$defs"][name], schema, ancestors, names);
+        ancestors.pop();
     }
     for (key, inner) in part["properties"].as_object().into_iter().flatten() {
         let path = format!("{path}.{key}");
-        places(&path, inner, schema, above, names);
+        places(&path, inner, schema, ancestors, names);
         names.insert(path);
     }
-    places_of_parts(path, part, schema, above, names);
-    let words = part["enum"].as_array().into_iter().flatten().chain(part.get("const"));
-    names.extend(words.map(|word| format!("{path}={word}")));
+    places_of_parts(path, part, schema, ancestors, names);
+    let choices = part["enum"].as_array().into_iter().flatten().chain(part.get("const"));
+    names.extend(choices.map(|choice| format!("{path}={choice}")));
 }
 
-fn places_of_parts(path: &str, part: &Value, schema: &Value, above: &mut Vec<String>, names: &mut BTreeSet<String>) {
+/*>>nested_schema_paths*/ fn places_of_parts(path: &str, part: &Value, schema: &Value, ancestors: &mut Vec<String>, names: &mut BTreeSet<String>) {
     if part["additionalProperties"].is_object() {
-        places(&format!("{path}.*"), &part["additionalProperties"], schema, above, names);
+        places(&format!("{path}.*"), &part["additionalProperties"], schema, ancestors, names);
     }
     if part["items"].is_object() {
-        places(&format!("{path}[]"), &part["items"], schema, above, names);
+        places(&format!("{path}[]"), &part["items"], schema, ancestors, names);
     }
-    for way in ["oneOf", "anyOf", "allOf"] {
-        for inner in part[way].as_array().into_iter().flatten() {
-            places(path, inner, schema, above, names);
+    for combinator in ["oneOf", "anyOf", "allOf"] {
+        for inner in part[combinator].as_array().into_iter().flatten() {
+            places(path, inner, schema, ancestors, names);
         }
     }
 }

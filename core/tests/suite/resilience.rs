@@ -17,12 +17,12 @@ fn parse(text: &str) -> Scenario {
     Scenario::parse(&format!("version: 1\n{text}")).unwrap_or_else(|error| panic!("{error}"))
 }
 
-fn built_in(key: &str, sets: &[(&str, &str)]) -> Scenario {
-    builtin::scenario(key).unwrap().with(sets).unwrap()
+fn built_in(key: &str, overrides: &[(&str, &str)]) -> Scenario {
+    builtin::scenario(key).unwrap().with(overrides).unwrap()
 }
 
-/// Figures at the end of a run.
-fn figures<const N: usize>(scenario: &Scenario, names: [&str; N]) -> [f64; N] {
+/// Runs `scenario` to its end and returns the values of the named metrics.
+/*>>final_metrics*/ fn figures<const N: usize>(scenario: &Scenario, names: [&str; N]) -> [f64; N] {
     let mut world = World::new(scenario).unwrap();
     world.run(Time::NEVER, &mut ());
     let view = world.view();
@@ -35,7 +35,7 @@ fn trace(scenario: &Scenario) -> Trace {
     trace
 }
 
-/// With their milliseconds.
+/// Runs `scenario` and returns its incidents, each with its time in milliseconds.
 fn incidents(scenario: &Scenario) -> Vec<(u64, Incident)> {
     trace(scenario).iter().filter_map(|event| Some((event.at.0 / 1_000, event.kind.incident()?))).collect()
 }

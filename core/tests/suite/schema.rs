@@ -1,5 +1,4 @@
-//! The schema takes what reading takes. The validator here knows the words that the schema uses, and fails on others:
-//! the crates that know them all take minutes to build.
+//! Tests that the JSON Schema accepts the same scenarios as the parser. The small validator here supports only the keywords that the schema uses, and panics on others, because complete validator crates take minutes to build.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "schema")]
@@ -8,44 +7,44 @@ use serde_json::{Value, json};
 use switchyard::builtin::SCENARIOS;
 use switchyard::scenario::{Scenario, schema};
 
-/// Why `value` is not what `schema` describes, at `path`.
+/// Validates `value`, located at `path`, against `schema`. Returns the first mismatch as an error.
 fn check(root: &Value, schema: &Value, value: &Value, path: &str) -> Result<(), String> {
     let Value::Object(rules) = schema else {
         return if schema == &json!(true) { Ok(()) } else { Err(path.to_owned()) };
     };
-    for (rule, what) in rules {
-        let fits = |schema: &Value| check(root, schema, value, path);
+    for (rule, constraint) in rules {
+        let validate = |schema: &Value| check(root, schema, value, path);
         let met = match rule.as_str() {
             "$schema" | "$defs" | "title" | "description" | "default" | "format" | "pattern" => true,
             "$ref" => {
-                let target = what.as_str().and_then(|what| root.pointer(what.trim_start_matches('#')));
-                fits(target.expect("references lead somewhere"))?;
+                let target = constraint.as_str().and_then(|reference| root.pointer(reference.trim_start_matches('#')));
+                validate(target.expect("references lead somewhere"))?;
                 true
             }
-            "const" => value == what,
-            "enum" => items(what).contains(value),
-            "anyOf" => items(what).iter().any(|schema| fits(schema).is_ok()),
-            "oneOf" => items(what).iter().filter(|schema| fits(schema).is_ok()).count() == 1,
+            "const" => value == constraint,
+            "enum" => items(constraint).contains(value),
+            "anyOf" => items(constraint).iter().any(|schema| validate(schema).is_ok()),
+            "oneOf" => items(constraint).iter().filter(|schema| validate(schema).is_ok()).count() == 1,
             "type" => {
-                what.as_array().map_or_else(|| is_a(value, what), |kinds| kinds.iter().any(|kind| is_a(value, kind)))
+                constraint.as_array().map_or_else(|| is_a(value, constraint), |kinds| kinds.iter().any(|kind| is_a(value, kind)))
             }
-            "minimum" => value.as_f64().is_none_or(|value| value >= what.as_f64().expect("a number")),
-            "maximum" => value.as_f64().is_none_or(|value| value <= what.as_f64().expect("a number")),
-            "minItems" => value.as_array().is_none_or(|list| list.len() as u64 >= what.as_u64().expect("a number")),
-            "maxItems" => value.as_array().is_none_or(|list| list.len() as u64 <= what.as_u64().expect("a number")),
+            "minimum" => value.as_f64().is_none_or(|value| value >= constraint.as_f64().expect("a number")),
+            "maximum" => value.as_f64().is_none_or(|value| value <= constraint.as_f64().expect("a number")),
+            "minItems" => value.as_array().is_none_or(|list| list.len() as u64 >= constraint.as_u64().expect("a number")),
+            "maxItems" => value.as_array().is_none_or(|list| list.len() as u64 <= constraint.as_u64().expect("a number")),
             "required" => value
                 .as_object()
-                .is_none_or(|map| items(what).iter().all(|key| map.contains_key(key.as_str().expect("a key")))),
+                .is_none_or(|map| items(constraint).iter().all(|key| map.contains_key(key.as_str().expect("a key")))),
             "items" => {
-                for (place, item) in value.as_array().into_iter().flatten().enumerate() {
-                    check(root, what, item, &format!("{path}/{place}"))?;
+                for (index, item) in value.as_array().into_iter().flatten().enumerate() {
+                    check(root, constraint, item, &format!("{path}/{index}"))?;
                 }
                 true
             }
-            "minLength" => value.as_str().is_none_or(|text| Some(text.chars().count() as u64) >= what.as_u64()),
-            "maxLength" => value.as_str().is_none_or(|text| Some(text.chars().count() as u64) <= what.as_u64()),
+            "minLength" => value.as_str().is_none_or(|text| Some(text.chars().count() as u64) >= constraint.as_u64()),
+            "maxLength" => value.as_str().is_none_or(|text| Some(text.chars().count() as u64) <= constraint.as_u64()),
             "properties" => {
-                for (key, schema) in what.as_object().expect("a map") {
+                for (key, schema) in constraint.as_object().expect("a map") {
                     if let Some(inner) = value.get(key) {
                         check(root, schema, inner, &format!("{path}/{key}"))?;
                     }
@@ -53,9 +52,9 @@ fn check(root: &Value, schema: &Value, value: &Value, path: &str) -> Result<(), 
                 true
             }
             "additionalProperties" => {
-                let known = |key: &str| rules.get("properties").is_some_and(|known| known.get(key).is_some());
-                for (key, inner) in value.as_object().into_iter().flatten().filter(|(key, _)| !known(key)) {
-                    match what {
+                let is_declared = |key: &str| rules.get("properties").is_some_and(|properties| properties.get(key).is_some());
+for (key, inner) in value.as_object().into_iter().flatten().filter(|(key, _)| !is_declared(key)) {
+                    match constraint {
                         Value::Bool(false) => return Err(format!("{path}: {key} is not known")),
                         schema => check(root, schema, inner, &format!("{path}/{key}"))?,
                     }
@@ -65,17 +64,17 @@ fn check(root: &Value, schema: &Value, value: &Value, path: &str) -> Result<(), 
             other => panic!("the schema uses {other:?}, which this validator does not know"),
         };
         if !met {
-            return Err(format!("{path}: {value} does not meet {rule} {what}"));
+            return Err(format!("{path}: {value} does not meet {rule} {constraint}"));
         }
     }
     Ok(())
 }
 
-fn items(what: &Value) -> &Vec<Value> {
-    what.as_array().expect("a list")
+fn items(array: &Value) -> &Vec<Value> {
+    array.as_array().expect("a list")
 }
 
-fn is_a(value: &Value, kind: &Value) -> bool {
+/*>>has_type*/ fn is_a(value: &Value, kind: &Value) -> bool {
     match kind.as_str().expect("a kind") {
         "object" => value.is_object(),
         "array" => value.is_array(),
@@ -89,7 +88,7 @@ fn is_a(value: &Value, kind: &Value) -> bool {
 }
 
 #[test]
-fn it_takes_every_builtin_scenario() {
+fn schema_accepts_every_builtin_scenario() {
     let schema = schema();
     for (key, text) in SCENARIOS {
         let json = serde_json::to_value(Scenario::parse(text).expect("it is sound")).expect("plain data");
@@ -98,10 +97,10 @@ fn it_takes_every_builtin_scenario() {
 }
 
 #[test]
-fn it_takes_and_refuses_what_reading_does() {
+fn schema_and_parser_accept_the_same_scenarios() {
     let schema = schema();
     let node = |rest: &str| format!(r#"{{"version": 1, "nodes": [{{}}]{rest}}}"#);
-    for (json, taken) in [
+    for (json, is_valid) in [
         (node(""), true),
         (node(r#", "until": 3, "policies": {"queue": {"round_robin": {"quantum": 0.5}}}"#), true),
         (node(r#", "policies": {"queue": {"priority": null}}, "script": [{"at": 1, "crash": "w1"}]"#), true),
@@ -150,7 +149,7 @@ fn it_takes_and_refuses_what_reading_does() {
     ] {
         let value = serde_json::from_str(&json).expect("it is JSON");
         let checked = check(&schema, &schema, &value, "");
-        assert_eq!(checked.is_ok(), taken, "{json} {checked:?}");
-        assert_eq!(Scenario::parse(&json).is_ok(), taken, "{json}");
+        assert_eq!(checked.is_ok(), is_valid, "{json} {checked:?}");
+        assert_eq!(Scenario::parse(&json).is_ok(), is_valid, "{json}");
     }
 }

@@ -13,11 +13,11 @@ use switchyard::script::{Role, Script};
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
 
-const THREE: &str = "{version: 1, nodes: [{}], workload: [{tasks: [{work: 1s}, {work: 9s}, {work: 2s}]}]}";
+/*>>THREE_TASKS*/ const THREE: &str = "{version: 1, nodes: [{}], workload: [{tasks: [{work: 1s}, {work: 9s}, {work: 2s}]}]}";
 const SJF: &str = "fn key(task, now) { task.work }";
 const LJF: &str = "fn key(task, now) { -task.work }";
 
-/// A new folder with these files and `three.yaml`.
+/// Creates a fresh folder that contains `files` and `three.yaml`.
 fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("scripts").join(name);
     let _ = fs::remove_dir_all(&folder);
@@ -26,7 +26,7 @@ fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
     folder
 }
 
-/// Standard output and standard error.
+/// Runs the command `line` in `folder` and returns its standard output and standard error.
 fn switchyard(folder: &Path, line: &str) -> (String, String) {
     let output =
         Command::new(env!("CARGO_BIN_EXE_switchyard")).args(line.split(' ')).current_dir(folder).output().unwrap();
@@ -57,7 +57,7 @@ fn shuffle() -> &'static str {
     Role::Queue.examples().find(|example| example.key == "shuffle").unwrap().source
 }
 
-/// The operations of scripts count as steps.
+/// Script operations count as simulation steps, so the step count measures the script's cost.
 #[test]
 fn a_queue_with_an_entry_for_each_task_takes_linear_time() {
     let [few, many] = [40, 400].map(|tasks| finished(&scripted(&backlog(tasks), Role::Queue, shuffle())).0.steps());
@@ -65,7 +65,7 @@ fn a_queue_with_an_entry_for_each_task_takes_linear_time() {
 }
 
 #[test]
-fn kept_keys_give_the_schedule_of_keys_that_are_always_computed_again() {
+fn cached_keys_give_the_same_schedule_as_recomputed_keys() {
     let hooks = "let served = #{}; let order = []; let tick = 0;
         fn enqueued(task, now) { tick += 1; order.push(task.turn); }
         fn dequeued(task, now) { tick += 1; order.shift(); served[`${task.id % 3}`] = (served[`${task.id % 3}`] ?? 0) + task.work; }";
@@ -82,7 +82,7 @@ fn kept_keys_give_the_schedule_of_keys_that_are_always_computed_again() {
 
 #[test]
 fn attempts_of_one_task_may_wait_in_one_queue() {
-    let twins = "version: 1
+    let lossy_scenario = "version: 1
 until: 40s
 nodes: [{count: 2}]
 workload: [{limit: 20, arrivals: {poisson: {rate: 3}}, service: {fixed: 1s}}]
@@ -91,7 +91,7 @@ network: {latency: {exponential: {mean: 100ms}}, loss: 0.2}
 script: [{at: 2s, crash: w1}, {at: 2.2s, restart: w1}, {at: 4s, crash: w2}, {at: 4.1s, restart: w2}]";
     let faults = |source: &str| {
         let fault = |seed| {
-            let mut world = World::new(&Scenario { seed, ..scripted(twins, Role::Queue, source) }).unwrap();
+            let mut world = World::new(&Scenario { seed, ..scripted(lossy_scenario, Role::Queue, source) }).unwrap();
             world.run(Time::NEVER, &mut ());
             world.script_fault().map(ToString::to_string)
         };
@@ -116,15 +116,15 @@ fn a_list_as_a_key_breaks_ties_and_a_task_has_its_tenant_period_and_key() {
 }
 
 #[test]
-fn what_is_never_called_gets_a_note_with_the_likely_function() {
-    let never = |name: &str| format!("the function {name:?} in line 2 is never called");
-    let meant = |name: &str, meant: &str| format!("{}; the simulation calls {meant}", never(name));
+fn unused_script_item_gets_a_note_with_the_likely_function() {
+    let never_called = |name: &str| format!("the function {name:?} in line 2 is never called");
+    let suggestion = |name: &str, suggestion: &str| format!("{}; the simulation calls {suggestion}", never_called(name));
     for (line, expected) in [
-        ("fn preemtive() { true }", meant("preemtive", "fn preemptive()")),
-        ("fn is_preemptive() { true }", meant("is_preemptive", "fn preemptive()")),
-        ("fn onEnqueue(task, now) {}", meant("onEnqueue", "fn enqueued(task, now)")),
-        ("fn dequeue(task, now) {}", meant("dequeue", "fn dequeued(task, now)")),
-        ("fn pick(task, nodes) { nodes[0] }", never("pick")),
+        ("fn preemtive() { true }", suggestion("preemtive", "fn preemptive()")),
+        ("fn is_preemptive() { true }", suggestion("is_preemptive", "fn preemptive()")),
+        ("fn onEnqueue(task, now) {}", suggestion("onEnqueue", "fn enqueued(task, now)")),
+        ("fn dequeue(task, now) {}", suggestion("dequeue", "fn dequeued(task, now)")),
+        ("fn pick(task, nodes) { nodes[0] }", never_called("pick")),
         (
             "const preemptive = true;",
             "the value \"preemptive\" in line 2 is never read; the simulation calls fn preemptive()".to_owned(),
@@ -187,17 +187,17 @@ fn printed_lines_go_to_standard_error_bounded_and_harmless() {
     );
     let run = |file: &str| switchyard(&folder, &format!("run three.yaml --script queue={file}"));
     let (quiet, _) = run("quiet.rhai");
-    let (loud, said) = run("loud.rhai");
+    let (loud, stderr) = run("loud.rhai");
     assert_eq!(loud.replace("loud", "quiet"), quiet);
     assert!(quiet.ends_with("from three.yaml, policies.queue=quiet.rhai\n"), "{quiet}");
-    assert!(said.starts_with("[queue at 0s] top\n"), "{said}");
-    assert!(said.ends_with("[queue at 3s] 9.0\n[queue at 3s] \\u001b[2J\\nx\n"), "{said}");
-    let (_, said) = run("endless.rhai");
-    assert_eq!(said.matches("] 1\n").count(), 1_000);
-    assert!(said.contains("only the first 1000 lines"));
-    assert!(said.contains("does a loop never end?"));
-    let (_, said) = switchyard(&folder, "race three.yaml --policy queue=loud.rhai,fcfs --seeds 3");
-    assert_eq!(said.matches("[loud.rhai, queue at 3s] 9.0").count(), 1, "{said}");
+    assert!(stderr.starts_with("[queue at 0s] top\n"), "{stderr}");
+    assert!(stderr.ends_with("[queue at 3s] 9.0\n[queue at 3s] \\u001b[2J\\nx\n"), "{stderr}");
+    let (_, stderr) = run("endless.rhai");
+    assert_eq!(stderr.matches("] 1\n").count(), 1_000);
+    assert!(stderr.contains("only the first 1000 lines"));
+    assert!(stderr.contains("does a loop never end?"));
+    let (_, stderr) = switchyard(&folder, "race three.yaml --policy queue=loud.rhai,fcfs --seeds 3");
+    assert_eq!(stderr.matches("[loud.rhai, queue at 3s] 9.0").count(), 1, "{stderr}");
 }
 
 #[test]
@@ -223,8 +223,8 @@ fn script_files_are_lanes_of_a_race() {
         ),
         ("run three.yaml --set autoscaler=hpa", "there is no autoscaler policy \"hpa\": expected a script"),
     ] {
-        let (_, said) = switchyard(&folder, line);
-        assert!(said.contains(expected), "{line}: {said}");
+        let (_, stderr) = switchyard(&folder, line);
+        assert!(stderr.contains(expected), "{line}: {stderr}");
     }
     assert_eq!(switchyard(&folder, "race three.yaml --script queue=sjf.rhai --lane as-is --lane queue=fcfs").1, "");
 }
@@ -244,7 +244,7 @@ fn a_sweep_of_script_files_depends_on_their_texts_and_travels_with_them() {
     let (manifest, _) = switchyard(&folder, "sweep plan.yaml --on kubernetes --image i --volume v");
     let objects: Value = switchyard::scenario::from_text(&manifest).unwrap();
     let data = &objects["items"][0]["data"];
-    let away = self::folder("away", &["plan.yaml", "scenario.yaml"].map(|name| (name, data[name].as_str().unwrap())));
-    fs::copy(folder.join("plan.db"), away.join("plan.db")).unwrap();
-    assert!(switchyard(&away, "sweep plan.yaml").1.starts_with("ran 0 trials"));
+    let remote_folder = self::folder("away", &["plan.yaml", "scenario.yaml"].map(|name| (name, data[name].as_str().unwrap())));
+    fs::copy(folder.join("plan.db"), remote_folder.join("plan.db")).unwrap();
+    assert!(switchyard(&remote_folder, "sweep plan.yaml").1.starts_with("ran 0 trials"));
 }

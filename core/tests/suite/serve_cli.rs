@@ -1,4 +1,4 @@
-//! `switchyard serve`, asked over HTTP.
+//! Tests of `switchyard serve` over HTTP.
 
 #![cfg(all(unix, feature = "cli"))]
 
@@ -15,7 +15,7 @@ use switchyard_history::workload::{Edn, results_edn};
 
 const PROGRAM: &str = env!("CARGO_BIN_EXE_switchyard");
 
-/// A new folder with a site, and these files beside it. Each file holds its own path.
+/// Creates a fresh folder with a minimal site and the given `files`. Each file contains its own path.
 fn folder(test: &str, files: &[&str]) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("serve").join(test);
     let _ = fs::remove_dir_all(&folder);
@@ -26,13 +26,13 @@ fn folder(test: &str, files: &[&str]) -> PathBuf {
     folder
 }
 
-fn command(program: impl AsRef<Path>, folder: &Path, words: &[&str]) -> Command {
+fn command(program: impl AsRef<Path>, folder: &Path, args: &[&str]) -> Command {
     let mut command = Command::new(program.as_ref());
-    command.current_dir(folder).env_remove("SWITCHYARD_SITE_DIR").args(["serve", "--no-open"]).args(words);
+    command.current_dir(folder).env_remove("SWITCHYARD_SITE_DIR").args(["serve", "--no-open"]).args(args);
     command
 }
 
-/// The complaint of a call that must not begin to serve.
+/// Asserts that `command` fails without starting to serve, and returns its standard error.
 fn refusal(mut command: Command) -> String {
     let child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
     let mut served = Served { child, host: String::new(), page: String::new() };
@@ -44,16 +44,16 @@ fn refusal(mut command: Command) -> String {
 struct Served {
     child: Child,
     host: String,
-    /// What the printed address has after the host.
+    /// The part of the printed URL after the host.
     page: String,
 }
 
 impl Served {
-    fn of(folder: &Path, words: &[&str]) -> Self {
-        Self::by(command(PROGRAM, folder, &[&["--site", "site"], words].concat()))
+    /*>>start*/ fn of(folder: &Path, args: &[&str]) -> Self {
+        Self::by(command(PROGRAM, folder, &[&["--site", "site"], args].concat()))
     }
 
-    fn by(mut command: Command) -> Self {
+    /*>>from_command*/ fn by(mut command: Command) -> Self {
         let child = command.args(["--port", "0"]).stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
         let mut served = Self { child, host: String::new(), page: String::new() };
         let line = served.first_line();
@@ -67,20 +67,20 @@ impl Served {
         BufReader::new(self.child.stdout.take().unwrap()).lines().next().map(Result::unwrap).unwrap_or_default()
     }
 
-    /// Status, headers and body.
-    fn ask(&self, request: &str, host: &str) -> (u16, String, String) {
+    /// Sends `request` with the given `Host` header, and returns the response's status, headers and body.
+    /*>>request*/ fn ask(&self, request: &str, host: &str) -> (u16, String, String) {
         let mut stream = TcpStream::connect(&self.host).unwrap();
         stream.set_read_timeout(Some(Duration::from_secs(20))).unwrap();
         stream
             .write_all(format!("{request} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n").as_bytes())
             .unwrap();
-        let mut answer = String::new();
-        stream.read_to_string(&mut answer).unwrap();
-        let (head, body) = answer.split_once("\r\n\r\n").unwrap();
+        let mut response = String::new();
+        stream.read_to_string(&mut response).unwrap();
+        let (head, body) = response.split_once("\r\n\r\n").unwrap();
         (head[9..12].parse().unwrap(), head.to_owned(), body.to_owned())
     }
 
-    /// The body, if the file is there.
+    /// Returns the body served at `path`, or `None` for a 404.
     fn get(&self, path: &str) -> Option<String> {
         let (status, _, body) = self.ask(&format!("GET {path}"), &self.host);
         assert!([200, 404].contains(&status), "{path}: {status}");
@@ -156,8 +156,8 @@ fn a_database_comes_with_its_log_and_the_latest_run_follows_its_link() {
     let folder = folder("files", &["a.db", "a.db-wal", "store/echo/1/recording.json", "store/echo/2/recording.json"]);
     let served = Served::of(&folder, &["a.db"]);
     assert!(served.get(&format!("/{}", served.page)).unwrap().contains("open.js"));
-    let got = ["/open.json", "/open/0", "/open/1"].map(|path| served.get(path).unwrap());
-    assert_eq!(got, [r#"["a.db","a.db-wal"]"#, "a.db", "a.db-wal"]);
+    let bodies = ["/open.json", "/open/0", "/open/1"].map(|path| served.get(path).unwrap());
+    assert_eq!(bodies, [r#"["a.db","a.db-wal"]"#, "a.db", "a.db-wal"]);
 
     let latest = folder.join("store/latest");
     symlink("echo/1", &latest).unwrap();
@@ -202,7 +202,7 @@ fn a_store_lists_its_finished_runs_with_their_verdicts_from_the_newest() {
 
 #[test]
 fn a_store_sends_only_the_files_of_its_runs_and_none_that_a_browser_runs() {
-    let run = ["recording.json", "messages.svg", "node-logs/n0.html", "notes"].map(|it| format!("store/echo/1/{it}"));
+    let run = ["recording.json", "messages.svg", "node-logs/n0.html", "notes"].map(|name| format!("store/echo/1/{name}"));
     let others = ["secret", "store/echo/notes", "store/echo/2/recording.json", "other/1/recording.json"];
     let folder = folder("untrusted", &[&run.each_ref().map(String::as_str)[..], &others].concat());
     let links = [
@@ -232,21 +232,21 @@ fn a_store_sends_only_the_files_of_its_runs_and_none_that_a_browser_runs() {
 #[test]
 fn the_site_is_found_where_the_archive_and_the_wheel_have_it() {
     let folder = folder("beside", &["env/bin/python", "env/share/switchyard/site/play/index.html", "alone/README"]);
-    for place in ["switchyard", "env/bin/switchyard", "alone/switchyard"] {
-        fs::hard_link(PROGRAM, folder.join(place)).unwrap();
+    for path in ["switchyard", "env/bin/switchyard", "alone/switchyard"] {
+        fs::hard_link(PROGRAM, folder.join(path)).unwrap();
     }
     symlink("../env/bin/switchyard", folder.join("alone/linked")).unwrap();
     let call = |program: &str| command(folder.join(program), &folder.join("alone"), &[]);
     assert_eq!(Served::by(call("switchyard")).get("/play/").unwrap(), "site/play/index.html");
     assert_eq!(Served::by(call("alone/linked")).get("/play/").unwrap(), "env/share/switchyard/site/play/index.html");
     assert!(refusal(call("alone/switchyard")).contains("`cargo xtask build` writes it"));
-    let mut told = call("alone/switchyard");
-    told.env("SWITCHYARD_SITE_DIR", "../site");
-    assert_eq!(Served::by(told).get("/play/").unwrap(), "site/play/index.html");
+    let mut with_site_variable = call("alone/switchyard");
+    with_site_variable.env("SWITCHYARD_SITE_DIR", "../site");
+    assert_eq!(Served::by(with_site_variable).get("/play/").unwrap(), "site/play/index.html");
 }
 
 #[test]
-fn what_cannot_be_served_is_named() {
+fn serve_errors_name_their_cause() {
     let folder = folder("refused", &["empty/notes"]);
     let served = Served::of(&folder, &[]);
     let cases: [(&[&str], &str); 4] = [
@@ -255,8 +255,8 @@ fn what_cannot_be_served_is_named() {
         (&["--site", "site", "leader-crsh"], "leader-crash"),
         (&["--site", "site", "--port", served.host.split_once(':').unwrap().1], "is busy"),
     ];
-    for (words, expected) in cases {
-        let said = refusal(command(PROGRAM, &folder, words));
-        assert!(said.contains(expected), "{said}");
+    for (args, expected) in cases {
+        let stderr = refusal(command(PROGRAM, &folder, args));
+        assert!(stderr.contains(expected), "{stderr}");
     }
 }

@@ -1,5 +1,4 @@
-//! `--format shiviz`, by the rules with which ShiViz reads a file that is uploaded (`js/shiviz.js`, `js/model/parser.js` and
-//! `js/model/modelGraph.js` of <https://github.com/DistributedClocks/shiviz>).
+//! Checks `--format shiviz` against the rules by which ShiViz parses an uploaded file (`js/shiviz.js`, `js/model/parser.js` and `js/model/modelGraph.js` of <https://github.com/DistributedClocks/shiviz>).
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -7,11 +6,11 @@
 use super::store_cli::Folder;
 use std::process::Command;
 
-const NAMED: &str = r#"{version: 1, until: 1s, control: {raft: {nodes: 3}}, policies: {balance: round_robin},
+/*>>AWKWARD_NAMES_SCENARIO*/ const NAMED: &str = r#"{version: 1, until: 1s, control: {raft: {nodes: 3}}, policies: {balance: round_robin},
   nodes: [{name: constructor}, {name: __proto__}, {name: "a\ufeffb"}, {name: 'c {"d":1}'}],
   workload: [{class: two words, arrivals: {deterministic: {every: 100ms}}, service: {fixed: 50ms}}]}"#;
 
-/// Prints the number of events. The expression is matched over the whole text, and hosts are the keys of a plain object.
+/// A Node.js script that parses the log like ShiViz and prints the number of events. The regular expression is matched over the whole text, and hosts are the keys of a plain object.
 const READER: &str = r#"
 const assert = require("assert");
 const [head, delimiter, ...lines] = require("fs").readFileSync("run.log", "utf8").split("\n");
@@ -42,7 +41,7 @@ fn shiviz_finds_every_event_with_its_host_and_clock() {
 }
 
 #[test]
-fn a_log_is_drawn_as_it_is_without_its_expression() {
+fn log_is_drawn_the_same_with_and_without_its_regex_header() {
     let folder = Folder::new("headed");
     let log = folder.ok("run convoy-fcfs --format shiviz");
     let drawn = [&log, &log[log.find('\n').unwrap()..]].map(|log| {

@@ -1,4 +1,4 @@
-//! `sweep --on slurm`, with stand-ins for `sbatch` and `squeue`. `core/benches/slurm.sh` tries the real ones.
+//! Tests `sweep --on slurm` with mocks of `sbatch` and `squeue`. `core/benches/slurm.sh` tests the real programs.
 
 #![cfg(unix)]
 #![cfg(feature = "cli")]
@@ -8,11 +8,11 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
 
-/// The queue is a file. The job is renamed, as by a site's plugin.
+/// A mock `sbatch` that uses a file as the queue. It renames the job, as a cluster's plugin might.
 const SBATCH: &str = r#"#!/bin/sh
 [ -z "$SBATCH_JOB_NAME$SBATCH_ARRAY_INX" ] || exit 1
 echo "7 renamed" >>"$HOME/queue"; printf %s "$2" >"$HOME/script"; echo 7"#;
-/// The partition is hidden, and the environment can hide any.
+/// A mock `squeue`. The job is in a hidden partition, and setting `SQUEUE_PARTITION` hides it even with `--all`.
 const SQUEUE: &str = r#"#!/bin/sh
 echo "6 another job"
 case "$*" in *--all*) [ -n "$SQUEUE_PARTITION" ] || cat "$HOME/queue" ;; esac"#;
@@ -28,17 +28,17 @@ fn cluster(name: &str) -> Folder {
     folder
 }
 
-fn step(folder: &Folder, code: i32, said: &[&str]) {
+fn step(folder: &Folder, code: i32, expected: &[&str]) {
     let mut command = folder.command("sweep plan.yaml --on slurm --parts 2");
     command.env("HOME", &folder.0).env("PATH", format!("{}:{}", folder.0.display(), std::env::var("PATH").unwrap()));
     let output =
-        command.envs(["SBATCH_JOB_NAME", "SBATCH_ARRAY_INX", "SQUEUE_PARTITION"].map(|it| (it, "1"))).output().unwrap();
+        command.envs(["SBATCH_JOB_NAME", "SBATCH_ARRAY_INX", "SQUEUE_PARTITION"].map(|variable| (variable, "1"))).output().unwrap();
     let error = String::from_utf8_lossy(&output.stderr);
     assert!(output.status.code() == Some(code), "{error}");
-    assert!(said.iter().all(|it| error.contains(it)), "{error}");
+    assert!(expected.iter().all(|fragment| error.contains(fragment)), "{error}");
 }
 
-/// Ends the array after these parts have run.
+/// Runs the given `parts` of the job array and then empties the queue.
 fn end(folder: &Folder, parts: &[&str]) {
     for part in parts {
         Command::new("sh").arg(folder.read("script")).env("SLURM_ARRAY_TASK_ID", part).output().unwrap();

@@ -1,4 +1,4 @@
-//! `switchyard run --store`, `switchyard show`, and files that are written beside and renamed.
+//! Tests of `switchyard run --store`, `switchyard show`, and the atomic replacement of output files.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -13,10 +13,10 @@ use std::time::Duration;
 pub const ENDLESS: &str = "{version: 1, nodes: [{}], until: 1000h,
   workload: [{arrivals: {poisson: {rate: 80}}, service: {exponential: {mean: 10ms}}}]}";
 
-/// A folder of one test, in which the program is called.
+/// A test's temporary working folder, in which the program is run.
 pub struct Folder(pub PathBuf);
 
-/// A process that ends with the test.
+/// A child process that is killed on drop.
 pub struct Running(pub Child);
 
 impl Folder {
@@ -34,40 +34,40 @@ impl Folder {
         fs::read_to_string(self.0.join(file)).unwrap()
     }
 
-    pub fn command(&self, words: &str) -> Command {
+    pub fn command(&self, args: &str) -> Command {
         let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
-        command.args(words.split(' ')).current_dir(&self.0).stdin(Stdio::null());
+        command.args(args.split(' ')).current_dir(&self.0).stdin(Stdio::null());
         command
     }
 
-    pub fn start(&self, words: &str) -> Running {
-        Running(self.command(words).stdout(Stdio::null()).stderr(Stdio::piped()).spawn().unwrap())
+    pub fn start(&self, args: &str) -> Running {
+        Running(self.command(args).stdout(Stdio::null()).stderr(Stdio::piped()).spawn().unwrap())
     }
 
-    /// The exit code, the output and the complaints of a call.
-    pub fn call(&self, words: &str) -> (i32, String, String) {
-        let output = self.command(words).output().unwrap();
+    /// Runs `switchyard` with the space-separated `args`, and returns its exit code, standard output and standard error.
+    pub fn call(&self, args: &str) -> (i32, String, String) {
+        let output = self.command(args).output().unwrap();
         let text = |bytes| String::from_utf8(bytes).unwrap();
         (output.status.code().unwrap(), text(output.stdout), text(output.stderr))
     }
 
-    pub fn ok(&self, words: &str) -> String {
-        let (code, out, error) = self.call(words);
-        assert_eq!(code, 0, "{words}: {error}");
+    pub fn ok(&self, args: &str) -> String {
+        let (code, out, error) = self.call(args);
+        assert_eq!(code, 0, "{args}: {error}");
         out
     }
 
-    pub fn fails(&self, words: &str, said: &str) {
-        let (code, _, error) = self.call(words);
-        assert!(code == 1, "{words}: {code}, {error}");
-        assert!(error.contains(said), "{words}: {code}, {error}");
+    pub fn fails(&self, args: &str, expected: &str) {
+        let (code, _, error) = self.call(args);
+        assert!(code == 1, "{args}: {code}, {error}");
+        assert!(error.contains(expected), "{args}: {code}, {error}");
     }
 
     pub fn db(&self, file: &str) -> Connection {
         Connection::open(self.0.join(file)).unwrap()
     }
 
-    /// The rows of a query, a line each, with commas between the cells.
+    /// Runs `query` on the database `file` and returns one line of comma-separated cells per row.
     pub fn rows(&self, file: &str, query: &str) -> String {
         let cell = |value| match value {
             Value::Integer(number) => number.to_string(),
@@ -79,7 +79,7 @@ impl Folder {
         let mut query = db.prepare(query).unwrap();
         let columns = 0..query.column_count();
         let line =
-            |row: &rusqlite::Row| Ok(columns.clone().map(|at| cell(row.get_unwrap(at))).collect::<Vec<_>>().join(","));
+            |row: &rusqlite::Row| Ok(columns.clone().map(|column| cell(row.get_unwrap(column))).collect::<Vec<_>>().join(","));
         query.query_map([], line).unwrap().map(Result::unwrap).collect::<Vec<_>>().join("\n")
     }
 
@@ -105,34 +105,34 @@ impl Drop for Running {
     }
 }
 
-pub fn eventually(what: &str, mut holds: impl FnMut() -> bool) {
-    let came = (0..1_200).any(|_| {
+pub fn eventually(description: &str, mut condition: impl FnMut() -> bool) {
+    let succeeded = (0..1_200).any(|_| {
         std::thread::sleep(Duration::from_millis(50));
-        holds()
+        condition()
     });
-    assert!(came, "waited a minute for {what}");
+    assert!(succeeded, "waited a minute for {description}");
 }
 
 #[test]
-fn a_kept_run_is_shown_as_it_was_printed_and_runs_again_from_its_scenario() {
+fn stored_run_is_shown_as_printed_and_reruns_from_its_scenario() {
     let folder = Folder::new("kept");
     folder.ok("run convoy-fcfs --store runs.db");
-    let words = "run two-choices --seed 18446744073709551615 --until 5s --set expect={}";
-    let text = folder.ok(words);
-    let json = folder.ok(&format!("{words} --format json"));
-    assert_eq!(folder.ok(&format!("{words} --store runs.db")), text);
+    let args = "run two-choices --seed 18446744073709551615 --until 5s --set expect={}";
+    let text = folder.ok(args);
+    let json = folder.ok(&format!("{args} --format json"));
+    assert_eq!(folder.ok(&format!("{args} --store runs.db")), text);
     assert_eq!(folder.ok("show runs.db 2").split_once('\n').unwrap().1, text);
     assert_eq!(folder.ok("show runs.db 2 --format json"), json);
     folder.write("again.yaml", &folder.ok("show runs.db 2 --format scenario"));
-    let (figures, _) = text.rsplit_once("made by").unwrap();
-    assert_eq!(folder.ok("run again.yaml").rsplit_once("made by").unwrap().0, figures);
+    let (metrics, _) = text.rsplit_once("made by").unwrap();
+    assert_eq!(folder.ok("run again.yaml").rsplit_once("made by").unwrap().0, metrics);
     assert_eq!(folder.rows("runs.db", "SELECT seed, state FROM runs WHERE run = 2"), "18446744073709551615,finished");
     assert_eq!(folder.ok("show runs.db").lines().count(), 3);
     folder.fails("show runs.db 3", "runs.db: there is no run 3");
 }
 
 #[test]
-fn the_tasks_are_those_of_the_table_and_the_events_those_of_the_trace() {
+fn stored_tasks_and_events_match_the_csv_and_the_trace() {
     let folder = Folder::new("tasks");
     for (run, key) in (1..).zip(["crash-and-recovery", "round-robin-quantum", "interactive"]) {
         let table = folder.ok(&format!("run {key} --format csv --store runs.db --all-events"));
@@ -141,8 +141,8 @@ fn the_tasks_are_those_of_the_table_and_the_events_those_of_the_trace() {
             [0, 1, 3, 4, 7, 8, 11, 12].map(|column| cells[column]).join(",")
         };
         let columns = "name, class, arrival, work, attempts, first_run, wait, turnaround";
-        let kept = folder.rows("runs.db", &format!("SELECT {columns} FROM tasks WHERE run = {run} ORDER BY task"));
-        assert_eq!(kept, table.lines().skip(1).map(line).collect::<Vec<_>>().join("\n"), "{key}");
+        let stored = folder.rows("runs.db", &format!("SELECT {columns} FROM tasks WHERE run = {run} ORDER BY task"));
+        assert_eq!(stored, table.lines().skip(1).map(line).collect::<Vec<_>>().join("\n"), "{key}");
         let events = folder.rows("runs.db", &format!("SELECT json FROM events WHERE run = {run} ORDER BY seq"));
         // The first line of the trace begins with `made_by`.
         let trace = folder.ok(&format!("run {key} --format ndjson"));
@@ -152,7 +152,7 @@ fn the_tasks_are_those_of_the_table_and_the_events_those_of_the_trace() {
 }
 
 #[test]
-fn the_views_tell_of_waiting_attempts_and_outages() {
+fn sql_views_report_waiting_attempts_and_outages() {
     let folder = Folder::new("views");
     folder.write(
         "crash.yaml",
@@ -198,7 +198,7 @@ fn the_time_without_a_leader_is_the_sum_of_its_outages() {
 }
 
 #[test]
-fn a_killed_run_leaves_a_whole_database_that_says_how_far_it_got_and_the_old_output() {
+fn killed_run_leaves_a_consistent_database_and_the_old_output() {
     let folder = Folder::new("killed");
     folder.write("endless.yaml", ENDLESS);
     folder.write("out", "old");
@@ -209,7 +209,7 @@ fn a_killed_run_leaves_a_whole_database_that_says_how_far_it_got_and_the_old_out
     assert!(folder.ok("show runs.db 1").contains("unfinished at"));
     assert_eq!(folder.rows("runs.db", "PRAGMA integrity_check"), "ok");
     assert_eq!(folder.read("out"), "old");
-    // Exactly the tasks that were done before the moment that it names.
+    // The database holds exactly the tasks that completed before its recorded `reached_us`.
     let before: u64 = folder.rows("runs.db", "SELECT reached_us - 1 FROM runs").parse().unwrap();
     let report = folder.ok(&format!("run endless.yaml --until {before}us --format json"));
     let done = serde_json::from_str::<serde_json::Value>(&report).unwrap()["tally"]["completed"].to_string();
@@ -221,22 +221,22 @@ fn a_killed_run_leaves_a_whole_database_that_says_how_far_it_got_and_the_old_out
 #[test]
 fn runs_that_start_together_share_a_new_database() {
     let folder = Folder::new("together");
-    let mut all: Vec<_> = (0..4).map(|_| folder.start("run convoy-fcfs --store runs.db")).collect();
-    assert!(all.iter_mut().all(|running| running.0.wait().unwrap().success()));
+    let mut processes: Vec<_> = (0..4).map(|_| folder.start("run convoy-fcfs --store runs.db")).collect();
+    assert!(processes.iter_mut().all(|running| running.0.wait().unwrap().success()));
     assert_eq!(folder.rows("runs.db", "SELECT count(*) FROM runs WHERE state = 'finished'"), "4");
 }
 
 #[test]
-fn what_is_no_database_of_this_version_is_refused_and_left_alone() {
+fn foreign_or_newer_database_is_rejected_and_left_unchanged() {
     let folder = Folder::new("foreign");
     folder.write("text.db", ENDLESS);
     folder.db("other.db").execute_batch("CREATE TABLE notes (text)").unwrap();
     folder.ok("run convoy-fcfs --store newer.db");
     folder.db("newer.db").execute_batch("PRAGMA user_version = 1000").unwrap();
-    for (file, said) in [("text.db", "not a database"), ("other.db", "another program"), ("newer.db", "version 1000")] {
+    for (file, expected) in [("text.db", "not a database"), ("other.db", "another program"), ("newer.db", "version 1000")] {
         let before = fs::read(folder.0.join(file)).unwrap();
-        folder.fails(&format!("show {file}"), said);
-        folder.fails(&format!("run convoy-fcfs --store {file}"), said);
+        folder.fails(&format!("show {file}"), expected);
+        folder.fails(&format!("run convoy-fcfs --store {file}"), expected);
         assert!(fs::read(folder.0.join(file)).unwrap() == before, "{file}");
     }
     folder.fails("show none.db", "no such file");
@@ -244,7 +244,7 @@ fn what_is_no_database_of_this_version_is_refused_and_left_alone() {
 }
 
 #[test]
-fn the_report_says_what_made_it_and_whether_its_claims_hold() {
+fn json_report_includes_provenance_and_expectation_results() {
     let (code, out, _) = Folder::new("made").call("run leader-crash --until 8s --set policies.queue=sjf --format json");
     let report: serde_json::Value = serde_json::from_str(&out).unwrap();
     assert_eq!(report["made_by"]["overrides"], serde_json::json!([["policies.queue", "sjf"], ["until", "8s"]]));
@@ -287,7 +287,7 @@ fn a_link_is_written_through_and_a_file_keeps_its_permissions() {
 
 #[cfg(unix)]
 #[test]
-fn an_interrupt_leaves_the_old_output_and_nothing_beside_it() {
+fn interrupt_leaves_the_old_output_and_no_temporary_file() {
     use std::os::unix::process::ExitStatusExt as _;
     let folder = Folder::new("interrupted");
     folder.write("endless.yaml", ENDLESS);
@@ -295,7 +295,7 @@ fn an_interrupt_leaves_the_old_output_and_nothing_beside_it() {
     let mut running = folder.start("run endless.yaml -o out");
     let files = || fs::read_dir(&folder.0).unwrap().count();
     eventually("the temporary file", || files() == 3);
-    // A shell starts a job in the background with SIGINT ignored.
+    // Use SIGTERM, because a shell starts background jobs with SIGINT ignored.
     Command::new("sh").args(["-c", &format!("kill -TERM {}", running.0.id())]).status().unwrap();
     assert_eq!(running.0.wait().unwrap().signal(), Some(15));
     assert_eq!(files(), 2);
@@ -304,6 +304,6 @@ fn an_interrupt_leaves_the_old_output_and_nothing_beside_it() {
 
 #[cfg(target_os = "linux")]
 #[test]
-fn a_full_disk_is_told_with_the_file() {
+fn full_disk_error_names_the_file() {
     Folder::new("full").fails("run convoy-fcfs -o /dev/full", "/dev/full cannot be written: No space left");
 }

@@ -1,4 +1,4 @@
-//! The databases of the page and of the command line: each opens what the other writes.
+//! Tests that the web page and the command line can each open the databases that the other writes.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -10,7 +10,7 @@ use switchyard::clock::Time;
 use switchyard::scenario::{RunConfig, Scenario};
 use switchyard_database::{Contents, ReadFailure, ReplayOutcome, State, save};
 
-/// Elections, outages, a task that is placed twice, and a claim that does not hold.
+/// A scenario with elections, outages, a task that is placed twice, and an unmet expectation.
 const EVENTFUL: &str =
     "{version: 1, title: 'eventful 运行', until: 8s, control: {raft: {nodes: 3}}, nodes: [{count: 2}],
   policies: {detect: {heartbeat: 100ms, timeout: 400ms}},
@@ -18,7 +18,7 @@ const EVENTFUL: &str =
   script: [{at: 3s, crash: w1}, {at: 5s, restart: w1}], expect: {tally.completed: {min: 1000}}}";
 
 fn read(folder: &Folder, file: &str) -> Result<Contents, ReadFailure> {
-    let bytes = |ending: &str| fs::read(folder.0.join(format!("{file}{ending}"))).unwrap_or_default();
+    let bytes = |suffix: &str| fs::read(folder.0.join(format!("{file}{suffix}"))).unwrap_or_default();
     Contents::read(&bytes(""), &bytes("-wal"))
 }
 
@@ -28,7 +28,7 @@ fn version_1(folder: &Folder, file: &str, change: &str) -> Result<Contents, Read
 }
 
 #[test]
-fn a_saved_run_has_the_rows_that_the_command_line_writes_and_takes_more() {
+fn database_saved_by_the_page_matches_the_cli_and_accepts_more_runs() {
     let folder = Folder::new("saved");
     folder.write("eventful.yaml", EVENTFUL);
     let scenarios = [
@@ -36,20 +36,20 @@ fn a_saved_run_has_the_rows_that_the_command_line_writes_and_takes_more() {
         ("convoy-fcfs", builtin::scenario("convoy-fcfs").unwrap()),
     ];
     for (source, scenario) in scenarios {
-        let [page, line] = ["page", "line"].map(|maker| format!("{source}.{maker}.db"));
-        fs::write(folder.0.join(&page), save(source, &scenario.into(), Time(1_000_000_000)).unwrap()).unwrap();
-        folder.call(&format!("run {source} --store {line}"));
-        let names = folder.rows(&line, "SELECT name FROM sqlite_schema WHERE type != 'index'");
+        let [page_db, cli_db] = ["page", "line"].map(|writer| format!("{source}.{writer}.db"));
+        fs::write(folder.0.join(&page_db), save(source, &scenario.into(), Time(1_000_000_000)).unwrap()).unwrap();
+        folder.call(&format!("run {source} --store {cli_db}"));
+        let names = folder.rows(&cli_db, "SELECT name FROM sqlite_schema WHERE type != 'index'");
         let others =
             ["pragma_application_id, pragma_user_version", "(SELECT type, name, tbl_name, sql FROM sqlite_schema)"];
         for name in names.lines().chain(others) {
             let query = format!("SELECT * FROM {name}");
-            assert_eq!(folder.rows(&page, &query), folder.rows(&line, &query), "{source}: {name}");
+            assert_eq!(folder.rows(&page_db, &query), folder.rows(&cli_db, &query), "{source}: {name}");
         }
-        assert_eq!(folder.ok(&format!("show {page} 1")), folder.ok(&format!("show {line} 1")));
-        assert_eq!(folder.rows(&page, "PRAGMA integrity_check"), "ok");
-        folder.ok(&format!("run convoy-fcfs --store {page}"));
-        assert_eq!(folder.rows(&page, "SELECT count(*), (SELECT * FROM pragma_integrity_check) FROM runs"), "2,ok");
+        assert_eq!(folder.ok(&format!("show {page_db} 1")), folder.ok(&format!("show {cli_db} 1")));
+        assert_eq!(folder.rows(&page_db, "PRAGMA integrity_check"), "ok");
+        folder.ok(&format!("run convoy-fcfs --store {page_db}"));
+        assert_eq!(folder.rows(&page_db, "SELECT count(*), (SELECT * FROM pragma_integrity_check) FROM runs"), "2,ok");
     }
     for table in ["earlier_attempts", "event_rows", "role_changes", "outages", "metric_rows", "claims"] {
         assert_ne!(
@@ -61,7 +61,7 @@ fn a_saved_run_has_the_rows_that_the_command_line_writes_and_takes_more() {
 }
 
 #[test]
-fn a_run_that_is_saved_on_its_way_is_kept_as_stopped_there() {
+fn run_saved_midway_is_stored_as_stopped() {
     let scenario = RunConfig::parse_with(EVENTFUL, &[("context_switch", "10ms")]).unwrap();
     let run = &Contents::read(&save("page", &scenario, Time(4_000_000)).unwrap(), &[]).unwrap().runs[&1];
     assert_eq!(run.state, State::Stopped);
@@ -71,7 +71,7 @@ fn a_run_that_is_saved_on_its_way_is_kept_as_stopped_there() {
 }
 
 #[test]
-fn a_kept_run_is_listed_and_another_course_of_it_is_noticed() {
+fn stored_run_is_listed_and_a_divergent_replay_is_detected() {
     let folder = Folder::new("listed");
     folder.write("eventful.yaml", EVENTFUL);
     folder.call("run eventful.yaml --seed 18446744073709551615 --store runs.db");
@@ -119,7 +119,7 @@ fn a_sweep_of_version_1_is_read_with_its_winner() {
 }
 
 #[test]
-fn a_file_that_is_no_database_of_this_version_is_told_apart() {
+fn read_failures_distinguish_newer_foreign_damaged_and_empty_files() {
     let folder = Folder::new("unread");
     for (file, change, expected) in [
         ("newer.db", "PRAGMA user_version = 2", ReadFailure::Newer(2)),

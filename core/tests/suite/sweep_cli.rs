@@ -10,7 +10,7 @@ const QUEUE: &str = "{version: 1, title: 'a <b> & c', seed: 18446744073709551610
   workload: [{arrivals: {poisson: {rate: 0.8}}, service: {exponential: {mean: 1s}}, limit: 30}]}";
 const POLICIES: &str = "vary: {queue: [fcfs, sjf]}";
 
-fn planned(name: &str, plan: &str) -> Folder {
+/*>>folder_with_plan*/ fn planned(name: &str, plan: &str) -> Folder {
     let folder = Folder::new(name);
     folder.write("queue.yaml", QUEUE);
     replan(&folder, plan);
@@ -21,9 +21,9 @@ fn replan(folder: &Folder, plan: &str) {
     folder.write("plan.yaml", &format!("{{version: 1, scenario: queue.yaml, {plan}}}"));
 }
 
-/// Without the notes, which are about a call and are not stored.
-fn result(folder: &Folder, words: &str) -> Value {
-    let mut result: Value = serde_json::from_str(&folder.ok(&format!("{words} --format json"))).unwrap();
+/// Runs a command and returns its JSON output without the notes, which belong to one invocation and are not stored.
+fn result(folder: &Folder, args: &str) -> Value {
+    let mut result: Value = serde_json::from_str(&folder.ok(&format!("{args} --format json"))).unwrap();
     result.as_object_mut().unwrap().remove("notes");
     result
 }
@@ -39,10 +39,10 @@ fn a_sweep_of_another_version_is_named_and_its_trials_are_kept_apart() {
     }
     let before = result(&folder, "show plan.db --sweep 1");
     folder.write("plan.yaml", &folder.read("plan.yaml").replace("seeds: 6", "seeds: 8"));
-    let (code, _, told) = folder.call("sweep plan.yaml");
-    assert!(code == 0, "{told}");
-    assert!(told.contains("sweep 1 is the same plan under version 0.1.0"), "{told}");
-    assert!(told.contains("ran 32 trials"), "{told}");
+    let (code, _, stderr) = folder.call("sweep plan.yaml");
+    assert!(code == 0, "{stderr}");
+    assert!(stderr.contains("sweep 1 is the same plan under version 0.1.0"), "{stderr}");
+    assert!(stderr.contains("ran 32 trials"), "{stderr}");
     assert_eq!(result(&folder, "show plan.db --sweep 1"), before);
     let merged = folder.ok("merge plan.db --into all.db");
     assert!(merged.contains("24 of 24"), "{merged}");
@@ -56,9 +56,9 @@ fn a_corrected_title_and_summary_keep_the_trials() {
     folder.ok("sweep plan.yaml");
     folder.write("queue.yaml", &QUEUE.replace("'a <b> & c'", "Queue, summary: \"One server.\\nseed: 1\""));
     replan(&folder, &format!("{POLICIES}, seeds: 4"));
-    let (code, _, told) = folder.call("sweep plan.yaml");
-    assert!(code == 0, "{told}");
-    assert!(told.contains("ran 2 trials"), "{told}");
+    let (code, _, stderr) = folder.call("sweep plan.yaml");
+    assert!(code == 0, "{stderr}");
+    assert!(stderr.contains("ran 2 trials"), "{stderr}");
     assert_eq!(folder.rows("plan.db", "SELECT design ->> 'title' FROM sweeps"), "Queue");
     folder.write("queue.yaml", &QUEUE.replace("0.8", "0.7"));
     assert!(folder.call("sweep plan.yaml").2.contains("ran 8 trials"));
@@ -75,9 +75,9 @@ fn a_trial_is_the_run_with_that_setting_and_seed() {
     assert!(table.lines().last().unwrap().starts_with(&last), "{table}");
     assert!(table.contains(",made_by\n"), "{table}");
     assert!(table.contains(r#"""source"":""plan.yaml"""#), "{table}");
-    let kept = folder.rows("plan.db", "SELECT value FROM trials WHERE seed = '1' AND setting = 'sjf count=2'");
+    let stored = folder.rows("plan.db", "SELECT value FROM trials WHERE seed = '1' AND setting = 'sjf count=2'");
     assert!(
-        (kept.parse::<f64>().unwrap() - run["metrics"]["all"]["turnaround"]["mean"].as_f64().unwrap()).abs() < 1e-12
+        (stored.parse::<f64>().unwrap() - run["metrics"]["all"]["turnaround"]["mean"].as_f64().unwrap()).abs() < 1e-12
     );
 }
 
@@ -91,7 +91,7 @@ fn pairing_finds_a_winner_where_the_intervals_overlap_and_none_is_named_inside_t
     let chart = folder.read("chart.svg");
     assert!(chart.contains("a &lt;b&gt; &amp; c"), "{chart}");
     assert!(chart.matches("<circle").count() == 2, "{chart}");
-    // The order of a queue that does not look at lengths leaves the mean as it is.
+    // A queue discipline that ignores task lengths does not change the mean.
     replan(&folder, "vary: {queue: [fcfs, lifo]}, seeds: 12");
     let text = folder.ok("sweep plan.yaml");
     assert!(text.contains("no setting is clearly best"), "{text}");
@@ -103,29 +103,29 @@ fn pairing_finds_a_winner_where_the_intervals_overlap_and_none_is_named_inside_t
 #[test]
 fn the_stop_comes_at_the_same_seed_whatever_the_threads_and_parts() {
     let folder = planned("stop", &format!("{POLICIES}, seeds: 100, stop: {{within: 0.15}}"));
-    let alone = result(&folder, "sweep plan.yaml --threads 1 --store one.db");
-    assert!((21..100).contains(&alone["seeds"].as_u64().unwrap()), "{alone}");
-    for row in alone["comparisons"][0]["rows"].as_array().unwrap() {
+    let single_threaded = result(&folder, "sweep plan.yaml --threads 1 --store one.db");
+    assert!((21..100).contains(&single_threaded["seeds"].as_u64().unwrap()), "{single_threaded}");
+    for row in single_threaded["comparisons"][0]["rows"].as_array().unwrap() {
         assert!(row["estimate"]["interval"][1].as_f64().unwrap() <= 1.15 * row["estimate"]["mean"].as_f64().unwrap());
     }
-    assert_eq!(result(&folder, "sweep plan.yaml --threads 7 --store seven.db"), alone);
+    assert_eq!(result(&folder, "sweep plan.yaml --threads 7 --store seven.db"), single_threaded);
     folder.ok("sweep plan.yaml --part 1/2");
     folder.ok("sweep plan.yaml --part 0/2");
     folder.ok("merge plan.1-of-2.db plan.2-of-2.db --into all.db");
-    assert_eq!(result(&folder, "show all.db --sweep 1"), alone);
+    assert_eq!(result(&folder, "show all.db --sweep 1"), single_threaded);
 }
 
 #[test]
-fn a_killed_sweep_goes_on_where_it_was() {
+fn killed_sweep_resumes() {
     let folder = planned("resumed", &format!("{POLICIES}, seeds: 100000"));
     let running = folder.start("sweep plan.yaml --threads 1");
     folder.await_rows("plan.db", "trial_rows");
     drop(running);
-    let kept: usize = folder.rows("plan.db", "SELECT count(*) FROM trial_rows").parse().unwrap();
-    let seeds = kept / 2 + 5;
+    let stored: usize = folder.rows("plan.db", "SELECT count(*) FROM trial_rows").parse().unwrap();
+    let seeds = stored / 2 + 5;
     replan(&folder, &format!("{POLICIES}, seeds: {seeds}"));
-    let (_, resumed, said) = folder.call("sweep plan.yaml --format csv");
-    assert!(said.contains(&format!("ran {} trials", 2 * seeds - kept)), "{said}");
+    let (_, resumed, stderr) = folder.call("sweep plan.yaml --format csv");
+    assert!(stderr.contains(&format!("ran {} trials", 2 * seeds - stored)), "{stderr}");
     assert_eq!(resumed, folder.ok("sweep plan.yaml --format csv --store fresh.db"));
 }
 
@@ -146,7 +146,7 @@ fn merging_counts_no_trial_twice_and_refuses_one_that_differs() {
 }
 
 #[test]
-fn a_claim_that_does_not_hold_fails_a_sweep_unless_claims_are_off() {
+fn unmet_expectation_fails_a_sweep_unless_expectations_are_ignored() {
     let folder = planned("claims", "set: {expect: {tally.completed: 31}}, seeds: 2");
     folder.fails("sweep plan.yaml", "unmet in 2 trials");
     assert!(folder.ok("sweep plan.yaml --no-claims").contains("are unmet in 2 trials"));
@@ -163,10 +163,10 @@ fn plain_names_of_metrics_make_the_same_sweep_as_released_keys() {
 }
 
 #[test]
-fn a_bad_plan_is_refused_with_its_place() {
+fn invalid_plan_is_rejected_with_its_location() {
     let folder = planned("refused", "");
     let eleven = "[1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]";
-    for (plan, said) in [
+    for (plan, expected) in [
         ("seeds: 0", "seeds: expected 1 to"),
         ("seeds: 4000000000", "seeds: expected 1 to"),
         ("seeds: 2, sedes: 2", "line 1"),
@@ -179,7 +179,7 @@ fn a_bad_plan_is_refused_with_its_place() {
         ("seeds: 2, stop: {within: 5}", "stop.within"),
     ] {
         replan(&folder, plan);
-        folder.fails("sweep plan.yaml", said);
+        folder.fails("sweep plan.yaml", expected);
     }
     assert!(["3/2", "0/0", "1"].iter().all(|part| folder.call(&format!("sweep plan.yaml --part {part}")).0 == 2));
 }
@@ -201,17 +201,17 @@ fn the_pods_of_the_job_yield_the_local_result() {
         .unwrap()
         .iter()
         .for_each(|(file, text)| pod.write(file, text.as_str().unwrap()));
-    let words: Vec<String> = serde_json::from_value(job["template"]["spec"]["containers"][0]["args"].clone()).unwrap();
+    let args: Vec<String> = serde_json::from_value(job["template"]["spec"]["containers"][0]["args"].clone()).unwrap();
     for index in ["0", "1"] {
-        pod.ok(&words.join(" ").replace("$(PART)", index).replace("/plan/", "").replace("/results/", ""));
+        pod.ok(&args.join(" ").replace("$(PART)", index).replace("/plan/", "").replace("/results/", ""));
     }
-    let part = words.iter().find_map(|word| word.strip_prefix("/results/")).unwrap();
+    let part = args.iter().find_map(|arg| arg.strip_prefix("/results/")).unwrap();
     pod.ok(&format!("merge {} {} --into all.db", part.replace("$(PART)", "0"), part.replace("$(PART)", "1")));
     assert_eq!(result(&pod, "show all.db --sweep 1"), result(&folder, "sweep plan.yaml"));
 }
 
 #[test]
-fn more_seeds_or_parts_are_other_objects_with_the_same_databases() {
+fn changing_seeds_or_parts_renames_kubernetes_objects_but_not_databases() {
     let folder = planned("extended", "");
     let objects = [(100, 2), (10_000_000, 2), (10_000_000, 100_000)].map(|(seeds, parts)| {
         replan(&folder, &format!("seeds: {seeds}"));
@@ -220,11 +220,11 @@ fn more_seeds_or_parts_are_other_objects_with_the_same_databases() {
         let name = &items[1]["metadata"]["name"];
         let pod = &items[1]["spec"]["template"]["spec"];
         assert_eq!([&items[0]["metadata"]["name"], &pod["volumes"][0]["configMap"]["name"]], [name; 2]);
-        // The API server wants the host name of the last pod to be a label of DNS.
+        // The API server requires the last pod's host name to be a valid DNS label.
         assert!(format!("{}-{}", name.as_str().unwrap(), parts - 1).len() <= 63, "{name}");
         (name.clone(), pod["containers"][0]["args"][5].clone())
     });
-    assert!(objects.windows(2).all(|two| two[0].0 != two[1].0 && two[0].1 == two[1].1), "{objects:?}");
+    assert!(objects.windows(2).all(|pair| pair[0].0 != pair[1].0 && pair[0].1 == pair[1].1), "{objects:?}");
 }
 
 #[cfg(unix)]
@@ -232,18 +232,18 @@ fn more_seeds_or_parts_are_other_objects_with_the_same_databases() {
 fn the_array_has_the_parts_that_are_missing_and_its_script_runs_them() {
     let folder = planned("it's an array", &format!("{POLICIES}, seeds: 8"));
     folder.ok("sweep plan.yaml --part 3/4 --store plan.db");
-    let (_, _, said) = folder.call("sweep plan.yaml --on slurm --parts 4 --dry-run");
-    let script = std::path::Path::new(said.trim().strip_prefix("wrote ").unwrap());
+    let (_, _, stderr) = folder.call("sweep plan.yaml --on slurm --parts 4 --dry-run");
+    let script = std::path::Path::new(stderr.trim().strip_prefix("wrote ").unwrap());
     assert!(std::fs::read_to_string(script).unwrap().contains("#SBATCH --array=1-2,4\n"));
-    let ran = std::process::Command::new("sh").arg(script).env("SLURM_ARRAY_TASK_ID", "4").output().unwrap();
-    assert!(ran.status.success(), "{ran:?}");
+    let output = std::process::Command::new("sh").arg(script).env("SLURM_ARRAY_TASK_ID", "4").output().unwrap();
+    assert!(output.status.success(), "{output:?}");
     let part = script.with_file_name("plan.4-of-4.db");
     let merged = folder.command("merge --into plan.db").arg(part).output().unwrap();
     assert!(String::from_utf8_lossy(&merged.stdout).contains("8 of 16"), "{merged:?}");
 }
 
 #[test]
-fn the_examples_of_the_help_run_and_every_command_is_completed_and_has_a_page() {
+fn help_examples_run_and_commands_have_completions_and_man_pages() {
     let folder = Folder::new("examples");
     let help = folder.ok("sweep --help");
     let plan = help.split_once("A plan:\n").unwrap().1.split_once("\n\n").unwrap().0;
@@ -254,7 +254,7 @@ fn the_examples_of_the_help_run_and_every_command_is_completed_and_has_a_page() 
     for command in ["run", "race", "sweep", "merge", "show"] {
         let help = folder.ok(&format!("{command} --help"));
         let examples = help.split_once("Examples:\n").unwrap().1.lines().take_while(|line| !line.is_empty());
-        // These two need a port and a cluster.
+        // Skip the examples that need a network port or a Slurm cluster.
         for example in examples.filter(|line| !line.contains("--metrics") && !line.contains("slurm")) {
             folder.ok(example.strip_prefix("  switchyard ").unwrap());
         }
@@ -265,7 +265,7 @@ fn the_examples_of_the_help_run_and_every_command_is_completed_and_has_a_page() 
     }
 }
 
-/// Under some seeds the short queue refuses one request, which makes the maximum infinite. Under the others it is as fast.
+/// The short queue rejects a request with some seeds, which makes the maximum latency infinite. With the other seeds it is as fast as the long queue.
 #[test]
 fn a_setting_with_an_infinite_value_loses() {
     let folder = planned("infinite", "vary: {queue_limit: [9, 1000]}, seeds: 12, metrics: [requests.latency.max]");

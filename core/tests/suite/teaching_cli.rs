@@ -10,9 +10,9 @@ use std::collections::BTreeSet;
 const TABLE: &str =
     "Job,Arrival,Burst,Priority,Deadline\nP1,0,8,3,20\nP2,1,4,1,9\nP3,2,9,4,30\nP4,4,5,2,14\nP5,7,2,5,25\n";
 
-fn good(words: &str, stdin: &str) -> String {
-    let (code, output, complaints) = call(words, stdin);
-    assert_eq!(code, 0, "{words}: {complaints}");
+/*>>run_ok*/ fn good(args: &str, stdin: &str) -> String {
+    let (code, output, stderr) = call(args, stdin);
+    assert_eq!(code, 0, "{args}: {stderr}");
     output
 }
 
@@ -20,20 +20,20 @@ fn list(value: &Value) -> &[Value] {
     value.as_array().unwrap()
 }
 
-/// Holds an answer of a sheet against that of `switchyard solve`.
+/// Asserts that a homework sheet's `answer` equals the result `solved` of `switchyard solve`.
 fn compare(sheet: &Value, answer: &Value, solved: &Value) {
-    let same = |ours: &Value, theirs: &Value| {
-        assert!((ours.as_f64().unwrap() - theirs.as_f64().unwrap()).abs() < 1e-6, "{sheet}\n{answer}\n{solved}");
+    let assert_close = |actual: &Value, expected: &Value| {
+        assert!((actual.as_f64().unwrap() - expected.as_f64().unwrap()).abs() < 1e-6, "{sheet}\n{answer}\n{solved}");
     };
-    let figures = [("turnaround", "turnaround"), ("weighted_turnaround", "slowdown"), ("wait", "wait")];
+    let metric_keys = [("turnaround", "turnaround"), ("weighted_turnaround", "slowdown"), ("wait", "wait")];
     for job in 0..list(&sheet["jobs"]).len() {
-        for (ours, theirs) in figures.into_iter().chain([("completion", "finish")]) {
-            same(&answer["per_job"][job][ours], &solved["per_job"][job][theirs]);
+        for (sheet_key, solver_key) in metric_keys.into_iter().chain([("completion", "finish")]) {
+            assert_close(&answer["per_job"][job][sheet_key], &solved["per_job"][job][solver_key]);
         }
     }
-    figures.iter().for_each(|(ours, theirs)| same(&answer["mean"][ours], &solved["avg"][theirs]));
-    let bars = |all: &Value| {
-        list(all).iter().map(|bar| (bar[0].as_f64(), bar[1].as_f64(), bar[2].clone())).collect::<Vec<_>>()
+    metric_keys.iter().for_each(|(sheet_key, solver_key)| assert_close(&answer["mean"][sheet_key], &solved["avg"][solver_key]));
+    let bars = |chart: &Value| {
+        list(chart).iter().map(|bar| (bar[0].as_f64(), bar[1].as_f64(), bar[2].clone())).collect::<Vec<_>>()
     };
     assert_eq!(bars(&answer["gantt"]), bars(&solved["trace"]), "{sheet}");
 }
@@ -46,13 +46,13 @@ fn thirty_sheets_all_differ_and_each_answer_is_that_of_solve() {
     ] {
         let sheets: Value =
             serde_json::from_str(&good(&format!("homework - --quantum 2 --json {flags}"), TABLE)).unwrap();
-        let distinct = |of: &dyn Fn(&Value) -> String| list(&sheets).iter().map(of).collect::<BTreeSet<_>>().len();
+        let distinct = |key_fn: &dyn Fn(&Value) -> String| list(&sheets).iter().map(key_fn).collect::<BTreeSet<_>>().len();
         assert_eq!(list(&sheets).len(), 30);
         assert_eq!(distinct(&|sheet| sheet["jobs"].to_string()), 30);
         for policy in 0..list(&sheets[0]["answers"]).len() {
             assert_eq!(distinct(&|sheet| sheet["answers"][policy]["per_job"].to_string()), 30);
         }
-        let asked: Vec<_> = list(&sheets)
+        let sheet_answers: Vec<_> = list(&sheets)
             .iter()
             .flat_map(|sheet| list(&sheet["answers"]).iter().map(move |answer| (sheet, answer)))
             .collect();
@@ -69,14 +69,14 @@ fn thirty_sheets_all_differ_and_each_answer_is_that_of_solve() {
             let jobs: Value = list(&sheet["jobs"]).iter().map(job).collect();
             json!({"policy": policy, "params": params, "tie_break": tie_break, "jobs": jobs})
         };
-        let cases = json!({"kind": "cpu_sched/cases", "cases": asked.iter().map(case).collect::<Value>()});
+        let cases = json!({"kind": "cpu_sched/cases", "cases": sheet_answers.iter().map(case).collect::<Value>()});
         let solved: Value = serde_json::from_str(&good("solve -", &cases.to_string())).unwrap();
-        asked.iter().enumerate().for_each(|(place, (sheet, answer))| compare(sheet, answer, &solved[place]));
+        sheet_answers.iter().enumerate().for_each(|(index, (sheet, answer))| compare(sheet, answer, &solved[index]));
     }
 }
 
 #[test]
-fn sheets_and_answers_are_pages_apart() {
+fn sheets_and_answers_are_on_separate_pages() {
     let pages = |flags: &str| {
         let html = good(&format!("homework - --sheets 2{flags}"), TABLE);
         html.split("<article").skip(1).map(|page| page.contains("Answers: ")).collect::<Vec<_>>()
@@ -87,7 +87,7 @@ fn sheets_and_answers_are_pages_apart() {
 }
 
 #[test]
-fn the_header_of_a_roster_gets_no_sheet_and_moves_none() {
+fn roster_header_gets_no_sheet_and_does_not_shift_the_others() {
     let sheets = |students: &str| {
         let mut options = switchyard::homework::HomeworkOptions::default();
         options.table = "A 0 8, B 1 4, C 2 9".to_owned();

@@ -15,12 +15,12 @@ use std::{env, fs, thread};
 const EXAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/manual/nodes");
 const FIXTURES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/nodes");
 
-/// With Python's own folder in front: the shim of a version manager costs more than a node's whole run.
+/// The `PATH` with the real Python's folder first, because a version manager's shim takes longer than a node's whole run.
 static PATH: LazyLock<String> = LazyLock::new(|| {
-    let asked = Command::new("python3")
+    let python_query = Command::new("python3")
         .args(["-c", "import os, sys; print(os.path.dirname(sys.executable), end=':')"])
         .output();
-    String::from_utf8(asked.map(|it| it.stdout).unwrap_or_default()).unwrap() + &*env::var("PATH").unwrap()
+    String::from_utf8(python_query.map(|output| output.stdout).unwrap_or_default()).unwrap() + &*env::var("PATH").unwrap()
 });
 
 /// The working folder of a test.
@@ -34,20 +34,20 @@ impl Folder {
         Self(path)
     }
 
-    fn switchyard(&self, words: &str) -> Command {
+    fn switchyard(&self, args: &str) -> Command {
         let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
-        command.args(words.split_whitespace()).current_dir(&self.0).env("PATH", &*PATH).env("FOLDER", &self.0);
+        command.args(args.split_whitespace()).current_dir(&self.0).env("PATH", &*PATH).env("FOLDER", &self.0);
         command
     }
 
-    /// A node on a busy machine does not count as hanging.
+    /// Returns a `switchyard test` command with a long hang timeout, so that a node on a busy machine is not considered hung.
     fn test(&self, program: &str, flags: &str) -> Command {
         let mut command = self.switchyard(&format!("test --hang-timeout 120 {flags} --bin"));
         command.arg(program);
         command
     }
 
-    /// A file of the last run.
+    /// Reads a result file of the latest run.
     fn read(&self, name: &str) -> String {
         fs::read_to_string(self.0.join("store/latest").join(name)).unwrap()
     }
@@ -65,7 +65,7 @@ fn expect(command: &mut Command, code: i32, parts: &[&str]) {
 #[test]
 fn a_wrong_command_line_ends_with_254() {
     let folder = Folder::new();
-    for (flags, said) in [
+    for (flags, expected) in [
         ("-w gossip", "broadcast"),
         ("--challenge 7", "3a, 3b"),
         ("-w lin-kv --concurrency 1n", "a multiple of 2n"),
@@ -73,7 +73,7 @@ fn a_wrong_command_line_ends_with_254() {
         ("-w echo --nodes ../a", "--nodes: expected"),
         ("-w echo --replay nothing.json", "nothing.json"),
     ] {
-        expect(&mut folder.test("/bin/cat", flags), 254, &[said]);
+        expect(&mut folder.test("/bin/cat", flags), 254, &[expected]);
     }
 }
 
@@ -83,8 +83,8 @@ fn the_defaults_run_and_the_verdict_is_printed_as_json() {
     let flags = "--node-count 1 --time-limit 500ms --latency 1ms --clock real --store-dir kept --json";
     let output = folder.test(&format!("{EXAMPLES}/python/lin_kv.py"), flags).output().unwrap();
     let report = serde_json::from_slice::<serde_json::Value>(&output.stdout);
-    let told = String::from_utf8(output.stderr);
-    assert!(told.as_ref().unwrap().starts_with("note: running in real time"), "{told:?}");
+    let stderr = String::from_utf8(output.stderr);
+    assert!(stderr.as_ref().unwrap().starts_with("note: running in real time"), "{stderr:?}");
     let run = &report.unwrap()["runs"][0];
     assert!(run["workload"] == "lin-kv", "{run}");
     assert!(run["maelstrom"]["sentence"].is_string(), "{run}");

@@ -1,4 +1,4 @@
-//! A lane that leaves work undone is marked, and wins no figure by it.
+//! Tests that a compared setting (a "lane") that leaves work undone is flagged, and cannot win on a metric by doing so.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -7,8 +7,8 @@ use switchyard::export;
 use switchyard::race::{FIGURES, Measure, Race, Setting, Sweep, Table, Work, frontier_without, setting, shortfalls};
 use switchyard::scenario::Scenario;
 
-/// Two long tasks and a short one. A worker that is lost takes its task with it.
-const THREE: &str = "{version: 1, nodes: [{count: 3}], workload: [{tasks: [{work: 1s}, {work: 9s}, {work: 9s}]}]}";
+/// A scenario with two long tasks and a short one. The task of a lost worker never completes.
+/*>>THREE_TASKS*/ const THREE: &str = "{version: 1, nodes: [{count: 3}], workload: [{tasks: [{work: 1s}, {work: 9s}, {work: 9s}]}]}";
 const QUEUE: &str = "{version: 1, nodes: [{}], policies: {binding: late},
   workload: [{arrivals: {poisson: {rate: 0.9}}, service: {exponential: {mean: 1s}}, limit: 300}]}";
 
@@ -21,8 +21,8 @@ fn race(scenario: &Scenario, lanes: &[&str]) -> Table {
 }
 
 fn best(table: &Table, key: &str) -> Vec<bool> {
-    let place = FIGURES.iter().position(|figure| figure.key == key).unwrap();
-    table.lanes.iter().map(|lane| lane.best[place]).collect()
+    let index = FIGURES.iter().position(|metric| metric.key == key).unwrap();
+    table.lanes.iter().map(|lane| lane.best[index]).collect()
 }
 
 fn undone(table: &Table) -> Vec<Option<f64>> {
@@ -31,8 +31,8 @@ fn undone(table: &Table) -> Vec<Option<f64>> {
 
 #[test]
 fn a_run_falls_short_when_it_is_stuck_or_leaves_far_more_than_another() {
-    // Of 1,000: undone, in flight and stuck, in the run and in the other.
-    for (own, other, falls_short) in [
+    // Each array holds the undone, in-flight and stuck tasks out of 1,000: first for the run under test, then for the run that it is compared with.
+    for (candidate, other, falls_short) in [
         ([40.0, 40.0, 0.0], [2.0, 2.0, 0.0], false),
         ([200.0, 200.0, 0.0], [2.0, 2.0, 0.0], true),
         ([8.0, 0.0, 0.0], [0.0, 0.0, 0.0], false),
@@ -41,13 +41,13 @@ fn a_run_falls_short_when_it_is_stuck_or_leaves_far_more_than_another() {
         ([990.0, 0.0, 0.0], [800.0, 0.0, 0.0], true),
         ([1.0, 0.0, 1.0], [1.0, 0.0, 1.0], true),
     ] {
-        let runs = [own, other].map(|[undone, in_flight, stuck]| Work::new([1_000.0, undone, in_flight, stuck, 0.5]));
-        assert_eq!(shortfalls(&runs)[0].is_some(), falls_short, "{own:?} against {other:?}");
+        let runs = [candidate, other].map(|[undone, in_flight, stuck]| Work::new([1_000.0, undone, in_flight, stuck, 0.5]));
+        assert_eq!(shortfalls(&runs)[0].is_some(), falls_short, "{candidate:?} against {other:?}");
     }
 }
 
 #[test]
-fn a_deadlock_wins_nothing_and_every_format_says_what_it_left() {
+fn deadlocked_lane_wins_nothing_and_every_format_reports_its_undone_work() {
     let scenario = builtin::scenario("gang-deadlock").unwrap();
     let table = race(&scenario, &["as-is", "batch.gangs=backfill"]);
     assert!(!table.lanes[0].best.contains(&true));
@@ -111,8 +111,8 @@ fn copies_that_are_cancelled_are_no_work_left_undone() {
 
 #[test]
 fn a_lane_that_falls_short_is_off_the_frontier_and_beats_no_other() {
-    let short = Some(Work::new([10.0, 5.0, 0.0, 5.0, 0.5]));
-    assert_eq!(frontier_without(&[short, None], &[Some([1.0, 1.0]), Some([2.0, 2.0])]), [false, true]);
+    let shortfall = Some(Work::new([10.0, 5.0, 0.0, 5.0, 0.5]));
+    assert_eq!(frontier_without(&[shortfall, None], &[Some([1.0, 1.0]), Some([2.0, 2.0])]), [false, true]);
 }
 
 #[test]
@@ -126,22 +126,22 @@ fn a_lane_wins_no_load_at_which_it_rejects_its_tasks() {
 }
 
 #[test]
-fn what_containers_reserve_is_not_called_utilisation() {
-    let says = |sets: &[(&str, &str)]| {
-        let scenario = Scenario::parse_with(THREE, sets).unwrap();
+fn cpu_reserved_by_containers_is_not_labelled_utilisation() {
+    let has_labels = |overrides: &[(&str, &str)]| {
+        let scenario = Scenario::parse_with(THREE, overrides).unwrap();
         let text = export::race::text(&scenario, &race(&scenario, &["queue=fcfs", "queue=sjf"]));
         ["\nutilisation ", "\nCPU requested "].map(|name| text.contains(name))
     };
-    assert_eq!(says(&[]), [true, false]);
+    assert_eq!(has_labels(&[]), [true, false]);
     assert_eq!(
-        says(&[("nodes.0.cpu", "2"), ("until", "20s"), ("services", "[{name: a, limits: {cpu: 1}}]")]),
+        has_labels(&[("nodes.0.cpu", "2"), ("until", "20s"), ("services", "[{name: a, limits: {cpu: 1}}]")]),
         [false, true]
     );
 }
 
 #[cfg(feature = "cli")]
 #[test]
-fn a_setting_that_rejects_its_tasks_does_not_win_a_sweep_and_the_database_knows() {
+fn setting_that_rejects_tasks_loses_a_sweep_and_its_shortfall_is_stored() {
     let folder = super::store_cli::Folder::new("undone");
     folder.write("queue.yaml", QUEUE);
     folder.write("plan.yaml", "{version: 1, scenario: queue.yaml, vary: {policies.queue_limit: [1, 1000]}, seeds: 4}");
@@ -156,12 +156,12 @@ fn a_setting_that_rejects_its_tasks_does_not_win_a_sweep_and_the_database_knows(
     assert!(csv.contains(",true,,"), "{csv}");
     folder.ok("merge plan.db --into all.db");
     assert_eq!(folder.ok("show all.db --sweep 1"), text);
-    // Trials that were kept without their work are the same trials.
+    // Trials stored without their work totals still merge as the same trials.
     folder.db("plan.db").execute_batch("DROP TABLE trial_work; DROP TABLE shortfalls").unwrap();
     folder.ok("merge plan.db --into all.db");
 }
 
-/// The slow lane completes the only task just under the seeds in which it is short, so it has the lower mean.
+/// The slow lane completes the only task only with the seeds that make it short, so that lane has the lower mean.
 #[test]
 fn a_lane_without_a_value_under_some_seeds_is_not_best() {
     let text = "{version: 1, until: 1000s, nodes: [{}], workload: [{arrivals: {deterministic: {every: 1ms}},

@@ -1,4 +1,4 @@
-//! The graders of exercises that are solved by inputs, and of puzzles. Each has one test: whether it is solved.
+//! Graders for puzzles and for exercises that students solve by acting on a running simulation. Each has a single test: whether the exercise is solved.
 
 use super::submissions::{link_in, text};
 use super::{Attempt, GradedWork, Grader, TestResult};
@@ -12,42 +12,42 @@ use switchyard::scenario::RunConfig;
 use switchyard::session::Tree;
 
 const TEST: &str = "The exercise is solved";
-/// How many codes of one text are replayed.
+/// The maximum number of completion codes replayed from one text.
 const CODES_MAX: usize = 100;
 
-/// An exercise whose submissions are completion codes, or links of runs.
+/// The grader of an exercise whose submissions are completion codes or links to runs.
 pub struct CodeGrader<'a> {
     assignment: &'a Assignment,
-    /// What links begin with.
-    page: &'a str,
+    /// The URL of the simulator page, used as the prefix of links to runs.
+    /*>>page_url*/ page: &'a str,
 }
 
 impl<'a> CodeGrader<'a> {
-    pub fn new(assignment: &'a Assignment, page: &'a str) -> Result<Self> {
+    pub fn new(assignment: &'a Assignment, page_url: &'a str) -> Result<Self> {
         ensure!(assignment.file().choices.is_empty(), "a prediction gives no code, so there is nothing to grade");
-        Ok(Self { assignment, page })
+        Ok(Self { assignment, page: page_url })
     }
 
-    fn grade_run(&self, shared: &RunLink) -> Result<TestResult> {
-        let RunLink { link, additions, .. } = shared;
+    fn grade_run(&self, run_link: &RunLink) -> Result<TestResult> {
+        let RunLink { link, additions, .. } = run_link;
         let exercise = self.assignment.exercise_in(&link.scenario).or_else(|| {
-            // A run of an earlier version of the exercise holds too.
+            // A run of an earlier version of the exercise is accepted too.
             exercise::of_scenario(&link.scenario).filter(|earlier| earlier.key == self.assignment.exercise().key)
         });
         let exercise = exercise
             .filter(|_| additions == self.assignment.additions())
             .ok_or_else(|| anyhow!("the link's scenario is not that of the exercise"))?;
-        if exercise.grade_with(additions, link.inputs()).map_err(|foul| anyhow!("{foul}"))?.is_solved(&exercise) {
+        if exercise.grade_with(additions, link.inputs()).map_err(|violation| anyhow!("{violation}"))?.is_solved(&exercise) {
             return Ok(solved());
         }
-        let mut start = RunLink::to(RunConfig::new(link.scenario.clone(), additions.clone()));
-        start.link.tree = Tree::lone(link.inputs().to_vec());
-        let run = format!("{}#{}", self.page, start.encode());
-        Ok(TestResult { run_link: Some(run), ..TestResult::failed("the run does not reach every goal".to_owned()) })
+        let mut replay_link = RunLink::to(RunConfig::new(link.scenario.clone(), additions.clone()));
+        replay_link.link.tree = Tree::lone(link.inputs().to_vec());
+        let url = format!("{}#{}", self.page, replay_link.encode());
+        Ok(TestResult { run_link: Some(url), ..TestResult::failed("the run does not reach every goal".to_owned()) })
     }
 
     fn verify(&self, code: &str) -> Result<()> {
-        self.assignment.verify(code).map(drop).map_err(|refused| explain(refused, self.assignment.name()))
+        self.assignment.verify(code).map(drop).map_err(|error| explain(error, self.assignment.name()))
     }
 }
 
@@ -65,12 +65,12 @@ impl Grader for CodeGrader<'_> {
         let Some((address, link)) = extract_codes(&text).is_empty().then(|| link_in(&text)).flatten() else {
             return best_code(&text, attempt, |code| self.verify(code));
         };
-        let mark = self.grade_run(&link?).unwrap_or_else(|wrong| TestResult::failed(wrong.to_string()));
-        Ok(GradedWork { duplicate_key: address.to_owned(), ..GradedWork::of(vec![mark]) })
+        let result = self.grade_run(&link?).unwrap_or_else(|error| TestResult::failed(error.to_string()));
+        Ok(GradedWork { duplicate_key: address.to_owned(), ..GradedWork::of(vec![result]) })
     }
 }
 
-/// A lesson's puzzle, by its key.
+/// The grader of the lesson puzzle with this key.
 pub struct PuzzleGrader(pub &'static str);
 
 impl PuzzleGrader {
@@ -93,12 +93,12 @@ impl Grader for PuzzleGrader {
 
     fn grade(&self, attempt: &Attempt) -> Result<GradedWork> {
         let work = best_code(&text(attempt.file)?, attempt, |code| self.verify(code))?;
-        // A puzzle has a handful of solutions, so its codes are equal in any class.
+        // A puzzle has only a handful of solutions, so equal codes occur in any class and do not indicate copying.
         Ok(GradedWork { duplicate_key: String::new(), ..work })
     }
 }
 
-/// The first code of a text that holds, or else why its last does not. A damaged one may have been right, and is not read.
+/// Returns the result of the first valid completion code in `text`, or else the failure of the last code. If none is valid and one is damaged, returns an error instead of a score, because that code may have been right.
 fn best_code(text: &str, attempt: &Attempt, verify: impl Fn(&str) -> Result<()>) -> Result<GradedWork> {
     let mut work = GradedWork::of(vec![TestResult::failed("the text holds no completion code".to_owned())]);
     let (intact, damaged): (Vec<_>, Vec<_>) =
@@ -106,16 +106,16 @@ fn best_code(text: &str, attempt: &Attempt, verify: impl Fn(&str) -> Result<()>)
     let mut unclear_id = None;
     for code in intact.into_iter().take(CODES_MAX) {
         let code_student_id = exercise::student_in(&code).unwrap_or_default();
-        let mark = match verify(&code).map(|()| (attempt.ownership)(&code_student_id)) {
+        let result = match verify(&code).map(|()| (attempt.ownership)(&code_student_id)) {
             Ok(Ownership::Accepted) => solved(),
             Ok(Ownership::Classmate) => TestResult::failed(format!("the code was given to {code_student_id}")),
             Ok(Ownership::Unclear) => {
                 unclear_id = Some(code_student_id);
                 continue;
             }
-            Err(wrong) => TestResult::failed(wrong.to_string()),
+            Err(error) => TestResult::failed(error.to_string()),
         };
-        work = GradedWork { results: vec![mark], duplicate_key: code, code_student_id };
+        work = GradedWork { results: vec![result], duplicate_key: code, code_student_id };
         if work.has_passed() {
             return Ok(work);
         }

@@ -1,15 +1,15 @@
-//! The text of an answer that was typed into a course system, which saves it as HTML.
+//! Extracts the text of an answer that was typed into a learning management system, which saves it as HTML.
 
 use html5ever::tokenizer::states::RawKind;
 use html5ever::tokenizer::{BufferQueue, TagKind, Token, TokenSink, TokenSinkResult, Tokenizer};
 use std::cell::{Cell, RefCell};
 
-/// What is not the answer. Canvas names the assignment in a heading.
+/// Tags whose content is not part of the answer. Canvas puts the assignment's name in an `h1` heading.
 const SKIPPED_TAGS: [&str; 4] = ["title", "style", "script", "h1"];
 const LINE_BREAK_TAGS: [&str; 6] = ["br", "p", "div", "li", "pre", "tr"];
 
 #[derive(Default)]
-struct Text {
+/*>>TextExtractor*/ struct Text {
     text: RefCell<String>,
     is_skipped: Cell<bool>,
 }
@@ -28,7 +28,7 @@ impl TokenSink for Text {
             }
             Token::TagToken(tag) if LINE_BREAK_TAGS.contains(&&*tag.name) && !text.ends_with('\n') => text.push('\n'),
             Token::TagToken(tag) => {
-                let links = tag.attrs.iter().filter(|it| &*it.name.local == "href" && it.value.contains('#'));
+                let links = tag.attrs.iter().filter(|attribute| &*attribute.name.local == "href" && attribute.value.contains('#'));
                 text.extend(links.map(|link| format!("\n{}\n", link.value)));
             }
             Token::CharacterTokens(part) if !self.is_skipped.get() => text.push_str(&part),

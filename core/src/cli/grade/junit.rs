@@ -1,5 +1,4 @@
-//! Marks as JUnit XML: a test suite for each submission, and a test case for each test. What was not read has errors, and no
-//! failures.
+//! Formats grading results as JUnit XML: a test suite for each submission and a test case for each test. The tests of an unreadable submission count as errors, not as failures.
 
 use super::{GradedSubmission, Report};
 use switchyard_diagram::escaped;
@@ -17,7 +16,7 @@ pub fn xml(report: &Report) -> String {
 }
 
 fn failures(graded: &GradedSubmission) -> usize {
-    graded.results().iter().filter(|mark| !mark.passed).count()
+    graded.results().iter().filter(|test_result| !test_result.passed).count()
 }
 
 fn suite(report: &Report, graded: &GradedSubmission) -> String {
@@ -32,9 +31,9 @@ fn suite(report: &Report, graded: &GradedSubmission) -> String {
     }
     for (index, test) in report.test_names.iter().enumerate() {
         let result = match graded.work.as_ref().map(|work| &work.results[index]) {
-            Ok(mark) if mark.passed => format!("<system-out>{}</system-out>", escaped(&mark.message)),
-            Ok(mark) => {
-                format!("<failure message=\"{}\">{}</failure>", escaped(&mark.message), escaped(&mark.details()))
+            Ok(test_result) if test_result.passed => format!("<system-out>{}</system-out>", escaped(&test_result.message)),
+            Ok(test_result) => {
+                format!("<failure message=\"{}\">{}</failure>", escaped(&test_result.message), escaped(&test_result.details()))
             }
             Err(reason) => format!("<error message=\"not read: {}\"/>", escaped(reason)),
         };

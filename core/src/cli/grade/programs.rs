@@ -1,4 +1,4 @@
-//! The grader of a challenge of `switchyard test`. A submission is a program, which runs with the rights of its grader.
+//! The grader of a challenge of `switchyard test`. A submission is a program, which runs with the privileges of the grading user.
 
 use super::{Attempt, GradedWork, Grader, TestResult};
 use crate::cli::test;
@@ -10,7 +10,7 @@ use switchyard::lab::workbench::Challenge;
 use switchyard_office::File;
 use tempfile::TempDir;
 
-/// What programs begin with: a script, and the binaries of Linux, macOS and WebAssembly.
+/// The magic bytes at the start of a program: a script, or a Linux, macOS or WebAssembly binary.
 const MAGIC: [&[u8]; 4] = [b"#!", b"\x7fELF", b"\xcf\xfa\xed\xfe", b"\0asm"];
 
 pub struct ProgramGrader {
@@ -24,11 +24,11 @@ impl Grader for ProgramGrader {
     }
 
     fn is_submission(&self, file: &File) -> bool {
-        let begins = |bytes: &Vec<u8>| MAGIC.iter().any(|magic| bytes.starts_with(magic));
-        file.has_extension(&["py", "js", "mjs", "cjs"]) || file.bytes.as_ref().is_ok_and(begins)
+        let has_magic = |bytes: &Vec<u8>| MAGIC.iter().any(|magic| bytes.starts_with(magic));
+        file.has_extension(&["py", "js", "mjs", "cjs"]) || file.bytes.as_ref().is_ok_and(has_magic)
     }
 
-    /// A cell holds no program.
+    /// Returns `false`, because a table cell cannot hold a program.
     fn is_answer(&self, _: &str) -> bool {
         false
     }
@@ -43,12 +43,12 @@ impl Grader for ProgramGrader {
     }
 }
 
-/// Writes the files that an archive has below `folder` to the disk, so that a program finds its modules.
+/// Writes the archive's files below `folder` to a temporary directory, so that a program can find its modules.
 fn unpack(folder: &Path, files: &[File]) -> Result<TempDir> {
     let unpacked = tempfile::tempdir()?;
     for file in files {
-        if let (Ok(within), Ok(bytes)) = (Path::new(&file.path).strip_prefix(folder), &file.bytes) {
-            let copy = unpacked.path().join(within);
+        if let (Ok(relative_path), Ok(bytes)) = (Path::new(&file.path).strip_prefix(folder), &file.bytes) {
+            let copy = unpacked.path().join(relative_path);
             fs::create_dir_all(copy.parent().unwrap_or(unpacked.path()))?;
             fs::write(&copy, bytes)?;
             fs::set_permissions(&copy, Permissions::from_mode(0o700))?;

@@ -1,4 +1,4 @@
-//! The marks of all submissions, and their forms as a table, as CSV, as JSON and as Gradescope's results. A test is worth 1 point.
+//! The grading results of all submissions, formatted as a table, CSV, JSON or Gradescope's `results.json`. Each test is worth 1 point.
 
 use super::Grader;
 use crate::cli::output;
@@ -11,7 +11,7 @@ use switchyard::export::text_cell;
 #[derive(Clone)]
 pub struct TestResult {
     pub passed: bool,
-    /// What was measured, or what went wrong.
+    /// The measured value, or the reason for the failure.
     pub message: String,
     /// The link to a failed run.
     pub run_link: Option<String>,
@@ -22,33 +22,33 @@ impl TestResult {
         Self { passed: false, message, run_link: None }
     }
 
-    /// What was found, and the link on a line of its own.
+    /// Returns the message, followed by the link to the run, if any, on a separate line.
     pub fn details(&self) -> String {
         self.run_link.as_ref().map_or_else(|| self.message.clone(), |run| format!("{}\n{run}", self.message))
     }
 }
 
-/// What was read, with a mark for each test.
+/// The test results of a submission that could be read.
 pub struct GradedWork {
     pub results: Vec<TestResult>,
-    /// What is equal in a copy; empty where that says nothing.
+    /// The content that is compared to detect copied submissions. Empty if equal content would not indicate copying.
     pub duplicate_key: String,
-    /// The student id in a code, or empty.
+    /// The student ID embedded in the completion code, or an empty string.
     pub code_student_id: String,
 }
 
 impl GradedWork {
-    pub fn of(results: Vec<TestResult>) -> Self {
+    /*>>from_results*/ pub fn of(results: Vec<TestResult>) -> Self {
         Self { results, duplicate_key: String::new(), code_student_id: String::new() }
     }
 
-    /// Work that fails every test for one reason.
+    /// Returns results in which every test fails with `reason`.
     pub fn failed(grader: &dyn Grader, reason: &str) -> Self {
         Self::of(vec![TestResult::failed(reason.to_owned()); grader.test_names().len()])
     }
 
     pub fn score(&self) -> usize {
-        self.results.iter().filter(|mark| mark.passed).count()
+        self.results.iter().filter(|result| result.passed).count()
     }
 
     pub fn has_passed(&self) -> bool {
@@ -56,11 +56,11 @@ impl GradedWork {
     }
 }
 
-/// One submission.
+/// A student's submission and the outcome of grading it.
 pub struct GradedSubmission {
     pub name: String,
     pub student: Student,
-    /// Or why it was not read.
+    /// The test results, or the reason why the submission could not be read.
     pub work: Result<GradedWork, String>,
 }
 
@@ -69,7 +69,7 @@ impl GradedSubmission {
         self.work.as_ref().is_ok_and(GradedWork::has_passed)
     }
 
-    /// None when it was not read.
+    /// Returns the test results, which are empty if the submission could not be read.
     pub fn results(&self) -> &[TestResult] {
         self.work.as_ref().map_or(&[], |work| &work.results)
     }
@@ -77,12 +77,12 @@ impl GradedSubmission {
 
 pub struct Report {
     pub exercise: String,
-    /// The first seed, where scripts or programs were run.
+    /// The first seed, if scripts or programs were run.
     pub seed: Option<u32>,
     /// The names of the tests.
     pub test_names: Vec<String>,
     pub submissions: Vec<GradedSubmission>,
-    /// The guesses about sheets, rows and ids.
+    /// Notes for the user about guesses made while reading sheets, rows and student IDs.
     pub notes: Vec<String>,
 }
 
@@ -91,29 +91,29 @@ impl Report {
         self.submissions.iter().filter(|graded| graded.work.is_err()).count()
     }
 
-    /// For each submission that others are equal to, the number of their group, from 1.
+    /// Returns, for each submission, the 1-based number of its group of identical submissions, or `None` if it is unique.
     fn duplicate_groups(&self) -> Vec<Option<usize>> {
-        let contents = self.submissions.iter().map(|it| it.work.as_ref().map_or("", |work| &work.duplicate_key));
+        let contents = self.submissions.iter().map(|graded| graded.work.as_ref().map_or("", |work| &work.duplicate_key));
         identical_groups(&contents.collect::<Vec<_>>())
     }
 
-    /// A row for each submission, then the failed tests, then a summary.
+    /// Returns a text table with a row for each submission, followed by the failed tests and a summary.
     pub fn table(&self) -> String {
         let groups = self.duplicate_groups();
         let numbers = (1..=self.test_names.len()).map(|number| format!("test {number}"));
         let identical = groups.iter().any(Option::is_some).then(|| "identical".to_owned());
-        let head = ["submission", "score"].map(str::to_owned).into_iter().chain(numbers).chain(identical).collect();
+        let header = ["submission", "score"].map(str::to_owned).into_iter().chain(numbers).chain(identical).collect();
         let row = |(graded, group): (&GradedSubmission, &Option<usize>)| {
-            let marks = graded.results().iter().map(|mark| if mark.passed { "pass" } else { "FAIL" }.to_owned());
+            let result_cells = graded.results().iter().map(|result| if result.passed { "pass" } else { "FAIL" }.to_owned());
             let score =
-                graded.work.as_ref().map_or("not read".to_owned(), |it| format!("{}/{}", it.score(), it.results.len()));
+                graded.work.as_ref().map_or("not read".to_owned(), |work| format!("{}/{}", work.score(), work.results.len()));
             [one_line(&graded.name), score]
                 .into_iter()
-                .chain(marks)
-                .chain(group.map(|it| format!("group {it}")))
+                .chain(result_cells)
+                .chain(group.map(|number| format!("group {number}")))
                 .collect()
         };
-        let mut rows: Vec<Vec<_>> = [head].into_iter().chain(self.submissions.iter().zip(&groups).map(row)).collect();
+        let mut rows: Vec<Vec<_>> = [header].into_iter().chain(self.submissions.iter().zip(&groups).map(row)).collect();
         let width = rows[0].len();
         rows.iter_mut().for_each(|row| row.resize(width, String::new()));
         let mut text = output::align_columns(&rows, "  ", 60) + "\n";
@@ -121,9 +121,9 @@ impl Report {
         for graded in self.submissions.iter().filter(|graded| !graded.has_passed()) {
             text += &format!("\n{}\n", one_line(&graded.name));
             text.extend(graded.work.as_ref().err().map(|reason| format!("  not read: {}\n", one_line(reason))));
-            for (number, mark) in (1..).zip(graded.results()).filter(|(_, mark)| !mark.passed) {
-                text += &format!("  test {number}: {}\n", one_line(&mark.message));
-                text.extend(mark.run_link.iter().map(|run| format!("    {run}\n")));
+            for (number, result) in (1..).zip(graded.results()).filter(|(_, result)| !result.passed) {
+                text += &format!("  test {number}: {}\n", one_line(&result.message));
+                text.extend(result.run_link.iter().map(|run| format!("    {run}\n")));
             }
         }
         let passed = self.submissions.iter().filter(|graded| graded.has_passed()).count();
@@ -135,28 +135,27 @@ impl Report {
         )
     }
 
-    /// A row for each submission: its score, 1 or 0 for each test, its first failure, and its student. One that was not read has
-    /// empty cells in place of points.
+    /// Returns CSV with a row for each submission: its score, 1 or 0 for each test, its first failure and its student. An unreadable submission has empty cells instead of points.
     pub fn csv(&self) -> Result<String> {
         let mut writer = csv::Writer::from_writer(Vec::new());
         let tests = self.test_names.iter().map(String::as_str);
-        let ends = ["seed", "failure", "link", "state", "student", "id", "email", "code_given_to", "identical"];
-        let head = ["submission", "score", "max_score"].into_iter().chain(tests).chain(ends);
+        let trailing_headers = ["seed", "failure", "link", "state", "student", "id", "email", "code_given_to", "identical"];
+        let header = ["submission", "score", "max_score"].into_iter().chain(tests).chain(trailing_headers);
         let has_participants = self.submissions.iter().any(|graded| !graded.student.moodle_participant.is_empty());
-        let head = head.chain(has_participants.then_some("moodle_participant"));
-        writer.write_record(head.map(|cell| text_cell(cell).into_owned()))?;
+        let header = header.chain(has_participants.then_some("moodle_participant"));
+        writer.write_record(header.map(|cell| text_cell(cell).into_owned()))?;
         for (graded, group) in self.submissions.iter().zip(self.duplicate_groups()) {
             let work = graded.work.as_ref();
-            let failed = graded.results().iter().find(|mark| !mark.passed);
+            let failed = graded.results().iter().find(|result| !result.passed);
             let score = work.map(|work| work.score().to_string()).unwrap_or_default();
             let mut row = vec![graded.name.clone(), score, self.test_names.len().to_string()];
-            row.extend(graded.results().iter().map(|mark| u8::from(mark.passed).to_string()));
+            row.extend(graded.results().iter().map(|result| u8::from(result.passed).to_string()));
             row.resize(3 + self.test_names.len(), String::new());
             let Student { name, id, mail, moodle_participant, .. } = graded.student.clone();
-            let ends = [
+            let trailing_cells = [
                 self.seed.map(|seed| seed.to_string()),
-                work.err().cloned().or_else(|| failed.map(|mark| mark.message.clone())),
-                failed.and_then(|mark| mark.run_link.clone()),
+                work.err().cloned().or_else(|| failed.map(|result| result.message.clone())),
+                failed.and_then(|result| result.run_link.clone()),
                 Some(if work.is_ok() { "graded" } else { "not read" }.to_owned()),
                 Some(name),
                 Some(id),
@@ -164,16 +163,16 @@ impl Report {
                 work.ok().map(|work| work.code_student_id.clone()),
                 group.map(|group| group.to_string()),
             ];
-            row.extend(ends.map(Option::unwrap_or_default));
+            row.extend(trailing_cells.map(Option::unwrap_or_default));
             row.extend(has_participants.then_some(moodle_participant));
             writer.write_record(row.iter().map(|cell| text_cell(cell).into_owned()))?;
         }
         Ok(String::from_utf8(writer.into_inner()?)?)
     }
 
-    /// One document. A submission that was not read has no score and no tests.
+    /// Returns the report as one JSON document. An unreadable submission has no score and no tests.
     pub fn json(&self) -> Result<String> {
-        let test = |(name, mark): (&String, &TestResult)| json!({"name": name, "passed": mark.passed, "message": mark.message, "link": mark.run_link});
+        let test = |(name, result): (&String, &TestResult)| json!({"name": name, "passed": result.passed, "message": result.message, "link": result.run_link});
         let submission = |(graded, group): (&GradedSubmission, Option<usize>)| {
             let work = graded.work.as_ref();
             let Student { name, id, mail, .. } = &graded.student;
@@ -197,25 +196,25 @@ impl Report {
         Ok(output::json(&document)? + "\n")
     }
 
-    /// The marks of the only submission. Every text is declared as plain, so that Gradescope renders no markup of a student.
+    /// Returns Gradescope's `results.json` for the only submission. Every text is declared as plain text, so that Gradescope does not render a student's markup.
     pub fn gradescope(&self) -> Result<String> {
-        let test = |(name, mark): (&String, &TestResult)| {
+        let test = |(name, result): (&String, &TestResult)| {
             json!({
                 "name": name,
                 "name_format": "text",
-                "score": u8::from(mark.passed),
+                "score": u8::from(result.passed),
                 "max_score": 1,
-                "status": if mark.passed { "passed" } else { "failed" },
-                "output": mark.details(),
+                "status": if result.passed { "passed" } else { "failed" },
+                "output": result.details(),
                 "output_format": "text",
                 "visibility": "visible",
             })
         };
         let tests: Vec<_> =
             self.test_names.iter().zip(self.submissions.iter().flat_map(GradedSubmission::results)).map(test).collect();
-        let said = format!("Exercise {}.{}", self.exercise, self.seed_hint());
-        let mut results = json!({ "output": said, "output_format": "text", "tests": tests });
-        // Gradescope shows no results that lack a score.
+        let summary = format!("Exercise {}.{}", self.exercise, self.seed_hint());
+        let mut results = json!({ "output": summary, "output_format": "text", "tests": tests });
+        // Gradescope does not display results without a score.
         if let Some(reason) = self.submissions.iter().find_map(|graded| graded.work.as_ref().err()) {
             results["output"] = format!("Not read, and not graded: {reason}. Please upload it again.").into();
             results["score"] = 0.into();
@@ -228,7 +227,7 @@ impl Report {
     }
 }
 
-/// A text that cannot pose as further rows.
+/// Escapes line breaks, so that `text` cannot fake further table rows.
 fn one_line(text: &str) -> String {
     text.replace('\n', "\\n")
 }

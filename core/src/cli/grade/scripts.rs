@@ -1,4 +1,4 @@
-//! The grader of a code exercise. A submission is a script, or the link of a run, of which only the script counts.
+//! The grader of a coding exercise. A submission is a script, or a link to a run, from which only the script is used.
 
 use super::submissions::{is_cell, link_in, text};
 use super::{Attempt, GradedWork, Grader, TestResult};
@@ -15,43 +15,46 @@ const DAMAGED_CELL_ADVICE: &str = "Moodle's tables lose line ends and the text a
 /// The texts with which a script can begin.
 const SCRIPT_STARTS: [&str; 6] = ["//", "/*", "fn ", "private fn ", "let ", "const "];
 
+/// The distance from an ASCII character to its full-width form in Unicode.
+const FULLWIDTH_OFFSET: u32 = 0xfee0;
+
 pub struct ScriptGrader<'a> {
     coding: &'a Coding,
     tests: &'a [Test],
     judge: Judge,
-    /// What links begin with.
-    page: &'a str,
+    /// The URL of the simulator page, used as the prefix of links to runs.
+    /*>>page_url*/ page: &'a str,
 }
 
 impl<'a> ScriptGrader<'a> {
-    pub fn new(coding: &'a Coding, tests: &'a [Test], seed: u32, page: &'a str) -> Result<Self> {
+    pub fn new(coding: &'a Coding, tests: &'a [Test], seed: u32, page_url: &'a str) -> Result<Self> {
         let judge = Judge::new(coding, &coding.seeds_from(seed.into()));
-        if let Some(place) = judge.unbounded() {
-            bail!("with --seed {seed}, the reference of test {} has no {}", place + 1, tests[place].metric);
+        if let Some(test_index) = judge.unbounded() {
+            bail!("with --seed {seed}, the reference of test {} has no {}", test_index + 1, tests[test_index].metric);
         }
-        Ok(Self { coding, tests, judge, page })
+        Ok(Self { coding, tests, judge, page: page_url })
     }
 
-    /// The script of a text, and what is wrong if it has none that compiles.
+    /// Returns the script from `link` if there is one, and otherwise from `text`. Returns an error if there is no script that compiles.
     fn script(&self, text: &str, link: Option<RunLink>) -> Result<Script> {
         ensure!(exercise::name_in(text).is_none(), "this is a completion code: expected a script or its link");
         let role = self.coding.role();
-        let linked = |RunLink { link, .. }| {
+        let script_from_link = |RunLink { link, .. }| {
             let script = link.scenario.policies.script(role).cloned();
             script.with_context(|| format!("the link's run has no {} script", role.key()))
         };
-        let script = link.map_or_else(|| Ok(Script::new(text)), linked)?;
-        let compiled = |script: Script| script::sliders(role, &script).map(|_| script);
-        Ok(compiled(script).or_else(|fault| compiled(Script::new(&normalise_typography(text))).map_err(|_| fault))?)
+        let script = link.map_or_else(|| Ok(Script::new(text)), script_from_link)?;
+        let check_compiles = |script: Script| script::sliders(role, &script).map(|_| script);
+        Ok(check_compiles(script).or_else(|fault| check_compiles(Script::new(&normalise_typography(text))).map_err(|_| fault))?)
     }
 
-    fn mark(&self, script: &Script, test: &Test, judged: &Judged) -> TestResult {
-        let found = judged.fault.as_ref().map_or_else(|| judged.claim(&test.metric).to_string(), ToString::to_string);
-        let run = || format!("{}#{}", self.page, RunLink::to(self.coding.config(script, judged.seed)).encode());
+    /*>>test_result*/ fn mark(&self, script: &Script, test: &Test, verdict: &Judged) -> TestResult {
+        let message = verdict.fault.as_ref().map_or_else(|| verdict.claim(&test.metric).to_string(), ToString::to_string);
+        let run_url = || format!("{}#{}", self.page, RunLink::to(self.coding.config(script, verdict.seed)).encode());
         TestResult {
-            passed: judged.passed,
-            message: format!("{found} (seed {})", judged.seed),
-            run_link: (!judged.passed).then(run),
+            passed: verdict.passed,
+            message: format!("{message} (seed {})", verdict.seed),
+            run_link: (!verdict.passed).then(run_url),
         }
     }
 }
@@ -88,42 +91,42 @@ impl Grader for ScriptGrader<'_> {
             Err(error) if may_be_damaged => {
                 bail!("the script is on one line and does not compile ({error:#}). {DAMAGED_CELL_ADVICE}")
             }
-            Err(wrong) => return Ok(GradedWork::failed(self, &format!("{wrong:#}"))),
+            Err(error) => return Ok(GradedWork::failed(self, &format!("{error:#}"))),
         };
-        let judged = self.judge.judge(&script);
+        let verdicts = self.judge.judge(&script);
         // Without the text between "<" and ">", a script may still compile and then fail on a name that does not exist.
         // A fault without a line is about the whole run, such as too few completed tasks.
-        let mut faults = judged.iter().filter_map(|test| test.fault.as_ref());
+        let mut faults = verdicts.iter().filter_map(|test| test.fault.as_ref());
         if may_be_damaged && let Some(fault) = faults.find(|fault| fault.line > 0) {
             bail!("the script is on one line and fails when it runs ({fault}). {DAMAGED_CELL_ADVICE}");
         }
-        let mut marks: Vec<_> = self.tests.iter().zip(&judged).map(|(test, it)| self.mark(&script, test, it)).collect();
-        if self.tests.iter().zip(&marks).all(|(test, mark)| test.guard || !mark.passed) {
-            for mark in marks.iter_mut().filter(|mark| mark.passed) {
-                *mark = TestResult::failed(format!("{}: this earns its point only with another test", mark.message));
+        let mut results: Vec<_> = self.tests.iter().zip(&verdicts).map(|(test, verdict)| self.mark(&script, test, verdict)).collect();
+        if self.tests.iter().zip(&results).all(|(test, result)| test.guard || !result.passed) {
+            for result in results.iter_mut().filter(|result| result.passed) {
+                *result = TestResult::failed(format!("{}: this earns its point only with another test", result.message));
             }
         }
-        if let Some(failed) = marks.iter_mut().find(|mark| !mark.passed) {
+        if let Some(failed) = results.iter_mut().find(|result| !result.passed) {
             failed.message.extend(self.coding.notes(&script).iter().map(|note| format!("; note: {}", note.reason)));
         }
-        Ok(GradedWork { duplicate_key: script.source().split_whitespace().collect(), ..GradedWork::of(marks) })
+        Ok(GradedWork { duplicate_key: script.source().split_whitespace().collect(), ..GradedWork::of(results) })
     }
 }
 
 fn has_function(text: &str) -> bool {
-    text.contains('{') && text.split(|letter: char| !letter.is_alphanumeric()).any(|word| word == "fn")
+    text.contains('{') && text.split(|ch: char| !ch.is_alphanumeric()).any(|word| word == "fn")
 }
 
-/// A text without what word processors, pages and Chinese keyboards put in place of ASCII.
+/// Replaces the characters that word processors, web pages and Chinese keyboards substitute for ASCII, and removes invisible characters.
 fn normalise_typography(text: &str) -> String {
-    let plain = |letter: char| match letter {
-        _ if INVISIBLE_CHARS.contains(&letter) => None,
+    let to_ascii = |ch: char| match ch {
+        _ if INVISIBLE_CHARS.contains(&ch) => None,
         '“' | '”' | '„' => Some('"'),
         '‘' | '’' => Some('\''),
         '‐' | '‑' | '–' | '—' | '−' => Some('-'),
-        '！'..='～' => char::from_u32(u32::from(letter) - 0xfee0),
-        _ if letter.is_whitespace() && !letter.is_ascii() => Some(' '),
-        _ => Some(letter),
+        '！'..='～' => char::from_u32(u32::from(ch) - FULLWIDTH_OFFSET),
+        _ if ch.is_whitespace() && !ch.is_ascii() => Some(' '),
+        _ => Some(ch),
     };
-    text.chars().filter_map(plain).collect()
+    text.chars().filter_map(to_ascii).collect()
 }

@@ -1,4 +1,4 @@
-//! From arguments to students: an argument is a code, a link, a file, a table of answers, or a folder or archive of these.
+//! Reads the arguments of `switchyard grade` and groups their contents by student. An argument is a completion code, a link, a file, a table of answers, or a folder or archive of these.
 
 use super::{Grader, html};
 use crate::cli::input;
@@ -9,26 +9,26 @@ use switchyard::link::{self, RunLink};
 use switchyard::{exercise, hint};
 use switchyard_office::{Author, File, StudentFiles, by_student};
 
-/// What may be the export of a quiz or a form.
-const TABLES: [&str; 3] = ["csv", "tsv", "xlsx"];
+/// The extensions of files that may be the export of a quiz or a form.
+/*>>TABLE_EXTENSIONS*/ const TABLES: [&str; 3] = ["csv", "tsv", "xlsx"];
 /// The names of files that accompany a submission, without their extensions.
 const COMPANION_NAMES: [&str; 7] = ["readme", "note", "notes", "report", "comments", "说明", "报告"];
 
-/// All that one student handed in.
+/// Everything that one student submitted.
 pub struct Submission {
-    /// The file or folder, or in a table the student.
+    /// The path of the file or folder, or the student's label if the submission came from a table.
     pub name: String,
-    /// The student's number on the roll.
+    /// The student's index in the `Roster`.
     pub student_index: usize,
-    /// Empty when nothing was handed in.
+    /// The submitted files, if any.
     pub files: Vec<File>,
 }
 
-/// A row of a table, or a file or folder, before it is matched with the others of its student.
+/// A table row, file or folder, before it is merged with the same student's other entries.
 struct Entry {
-    /// The path, which a row of a table does not have.
+    /// The path of the file or folder, or `None` for a table row.
     path: Option<String>,
-    /// The line of a row of a table.
+    /// The line number of a table row, or 0 for a file or folder.
     line: usize,
     row: RosterRow,
     files: Vec<File>,
@@ -47,17 +47,16 @@ impl Entry {
         let Author { name, id, moodle_participant } = author;
         let student = Student { name, id, moodle_participant, ..Student::default() };
         let answer_count = files.iter().filter(|file| text(file).is_ok_and(|text| grader.is_answer(&text))).count();
-        // A code that is itself an argument is nobody's claim to an id.
+        // A completion code passed directly as an argument has no author, so its student ID is not attributed to anyone.
         let code_ids = if student.label().is_empty() { Vec::new() } else { code_ids(&files) };
         let row = RosterRow { student, origin: Origin::Submission, code_ids, answer_count };
         Self { path: Some(path), line: 0, row, files }
     }
 }
 
-/// Returns a submission for each student of the roster, in the roster's order. With `is_one`, a folder or an archive is one
-/// student's.
-pub fn read(arguments: &[String], grader: &dyn Grader, is_one: bool, notes: &mut Notes) -> (Vec<Submission>, Roster) {
-    let entries: Vec<_> = arguments.iter().flat_map(|argument| read_entries(argument, grader, is_one, notes)).collect();
+/// Returns a submission for each student of the roster, in the roster's order. If `is_single_student` is set, a whole folder or archive belongs to one student.
+pub fn read(arguments: &[String], grader: &dyn Grader, is_single_student: bool, notes: &mut Notes) -> (Vec<Submission>, Roster) {
+    let entries: Vec<_> = arguments.iter().flat_map(|argument| read_entries(argument, grader, is_single_student, notes)).collect();
     let roster = Roster::new(entries.iter().map(|entry| entry.row.clone()).collect(), notes);
     let mut submissions = Vec::<Submission>::new();
     for (index, Entry { path, line, files, .. }) in entries.into_iter().enumerate() {
@@ -74,20 +73,20 @@ pub fn read(arguments: &[String], grader: &dyn Grader, is_one: bool, notes: &mut
     (submissions, roster)
 }
 
-/// Returns whether `file` stands for a cell of a table. Only cells have no path.
+/// Returns whether `file` represents a table cell. Only cells have no path.
 pub fn is_cell(file: &File) -> bool {
     file.path.is_empty()
 }
 
-fn read_entries(argument: &str, grader: &dyn Grader, is_one: bool, notes: &mut Notes) -> Vec<Entry> {
+fn read_entries(argument: &str, grader: &dyn Grader, is_single_student: bool, notes: &mut Notes) -> Vec<Entry> {
     if !Path::new(argument).exists() && (link::is_link(argument) || exercise::name_in(argument).is_some()) {
         let name = hint::cut(argument, 60);
         let file = File { path: name.clone(), bytes: Ok(argument.into()) };
         return vec![Entry::from_files(name, Author::default(), vec![file], grader)];
     }
     let mut files = input::read_download(argument);
-    let is_plain = files[0].path == argument;
-    if is_plain && let Some(rows) = table(&files[0], grader, notes).filter(|rows| !is_one || rows.len() == 1) {
+    let is_plain_file = files[0].path == argument;
+    if is_plain_file && let Some(rows) = table(&files[0], grader, notes).filter(|rows| !is_single_student || rows.len() == 1) {
         return rows.into_iter().map(|attempt| Entry::from_attempt(attempt, grader)).collect();
     }
     let mut has_class_table = false;
@@ -96,35 +95,35 @@ fn read_entries(argument: &str, grader: &dyn Grader, is_one: bool, notes: &mut N
         notes.add(Note::ClassTableAsSubmission, &file.path);
         file.bytes = Err("the file is a table of several students, not one submission".to_owned());
     }
-    let all: Vec<_> = files.iter().collect();
-    let handins = by_student(&all);
-    let is_whole = is_one || !is_plain && !has_class_table && is_own_folder(&handins, grader);
-    if is_whole && !is_one && handins.iter().filter(|handin| !is_companion(handin)).count() > 1 {
+    let all_files: Vec<_> = files.iter().collect();
+    let file_groups = by_student(&all_files);
+    let is_one_submission = is_single_student || !is_plain_file && !has_class_table && is_own_folder(&file_groups, grader);
+    if is_one_submission && !is_single_student && file_groups.iter().filter(|group| !is_companion(group)).count() > 1 {
         notes.add(Note::FolderAsStudent, argument);
     }
-    let handins = if is_whole { vec![StudentFiles::single_student(argument, all)] } else { handins };
+    let file_groups = if is_one_submission { vec![StudentFiles::single_student(argument, all_files)] } else { file_groups };
     let to_entry = |StudentFiles { path, author, files }| {
-        let path = if is_plain { argument.to_owned() } else { path };
+        let path = if is_plain_file { argument.to_owned() } else { path };
         Entry::from_files(path, author, files.into_iter().cloned().collect(), grader)
     };
-    handins.into_iter().map(to_entry).collect()
+    file_groups.into_iter().map(to_entry).collect()
 }
 
-/// True for one submission with notes beside it, and false for a folder with a file of each student.
-fn is_own_folder(handins: &[StudentFiles], grader: &dyn Grader) -> bool {
+/// Returns whether a folder holds one submission with accompanying notes, as opposed to one file per student.
+/*>>is_single_student_folder*/ fn is_own_folder(file_groups: &[StudentFiles], grader: &dyn Grader) -> bool {
     let (submissions, others): (Vec<_>, Vec<_>) =
-        handins.iter().partition(|handin| handin.files.iter().any(|file| grader.is_submission(file)));
-    // A file of the same type as the only submission is that of a student who has no answer.
+        file_groups.iter().partition(|group| group.files.iter().any(|file| grader.is_submission(file)));
+    // Another file with the same extension as the only submission is taken to come from a classmate who gave no answer.
     let is_classmate = |other: &&StudentFiles| {
         let extension = Path::new(&other.path).extension();
         !is_companion(other) && extension.is_some() && extension == Path::new(&submissions[0].path).extension()
     };
-    handins.iter().all(StudentFiles::is_loose)
-        && (handins.len() == 1 || submissions.len() == 1 && !others.iter().any(is_classmate))
+    file_groups.iter().all(StudentFiles::is_loose)
+        && (file_groups.len() == 1 || submissions.len() == 1 && !others.iter().any(is_classmate))
 }
 
-fn is_companion(handin: &StudentFiles) -> bool {
-    COMPANION_NAMES.iter().any(|name| handin.author.name.eq_ignore_ascii_case(name))
+fn is_companion(group: &StudentFiles) -> bool {
+    COMPANION_NAMES.iter().any(|name| group.author.name.eq_ignore_ascii_case(name))
 }
 
 fn is_answer_cell(grader: &dyn Grader, cell: &str) -> bool {
@@ -136,12 +135,12 @@ fn code_ids(files: &[File]) -> Vec<String> {
     codes.filter_map(|code| exercise::student_in(&code)).collect()
 }
 
-fn holds_class(file: &File, grader: &dyn Grader) -> bool {
+/*>>is_class_table*/ fn holds_class(file: &File, grader: &dyn Grader) -> bool {
     !file.has_extension(&["rhai"])
         && file.decode_text().is_ok_and(|text| class::is_class_table(&text, &|cell| grader.is_answer(cell)))
 }
 
-/// The rows of a file that is a table. Excel saves one with tabs as `.txt`, which a script has only to indent.
+/// Returns the rows of `file` if it is a table. Excel saves tab-separated tables as `.txt`; these are recognised by tabs within lines, because a script uses tabs only to indent.
 fn table(file: &File, grader: &dyn Grader, notes: &mut Notes) -> Option<Vec<class::Attempt>> {
     let text = file.decode_text().ok()?;
     let has_tabs = !file.has_extension(&["rhai"]) && text.lines().take(5).any(|line| line.trim().contains('\t'));
@@ -158,13 +157,13 @@ fn table(file: &File, grader: &dyn Grader, notes: &mut Notes) -> Option<Vec<clas
     (is_list || class::is_table(&text, &is_answer)).then_some(rows)
 }
 
-/// The text of a file, without its markup if it is a page.
+/// Returns the text of `file`, with the markup removed if it is HTML.
 pub fn text(file: &File) -> Result<String> {
     let text = file.decode_text()?;
     Ok(if file.has_extension(&["html", "htm"]) { html::text(&text) } else { text })
 }
 
-/// The link of a run in a text, which may have other words around it: as it is written, and its run or why it has none.
+/// Finds a link to a run in `text`, which may contain other words. Returns the link as written and the result of decoding it.
 pub fn link_in(text: &str) -> Option<(&str, Result<RunLink>)> {
     let mut addresses = text.split_whitespace().take(1_000).filter(|word| word.contains('#'));
     let run = addresses.find_map(|word| Some((word, Ok(RunLink::decode(word).ok()?))));

@@ -1,13 +1,13 @@
-//! The commands by task, each with its chapter, its examples and the exit codes of its own.
+//! The subcommands grouped by task, each with its manual chapter, examples and specific exit codes.
 
-/// What the help of a command has besides its arguments.
+/// The parts of a subcommand's help other than its arguments.
 pub struct Page {
     pub name: &'static str,
-    /// Its path on the site, without `.html`.
+    /// The path of the command's manual chapter on the site, without `.html`.
     pub chapter: &'static str,
-    /// Each without the name of the program.
+    /// Example command lines, without the program's name.
     pub examples: &'static [&'static str],
-    /// Those that the command adds to 0, 1 and 2, or gives another meaning.
+    /// The exit codes that the command adds to the default 0, 1 and 2, or redefines.
     pub exit_codes: &'static [(u8, &'static str)],
 }
 

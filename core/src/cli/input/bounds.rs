@@ -1,48 +1,50 @@
-//! How long a log, a table or a scenario may be. The bounds are shares of the memory limit, and hold for what is unpacked.
+//! Size limits for logs, tables and scenarios. The limits are fractions of the memory limit and apply to the decompressed data.
 //!
-//! A file is loaded before it is parsed, which takes many times as long: so one that is too long is refused quickly. That also
-//! ends a stream of which nothing would be kept, such as endless comments.
+//! A file is loaded completely before it is parsed. Parsing takes many times longer, so an oversized file is rejected quickly. Loading first also stops an endless stream that the parser would discard, such as endless comments.
 
 use crate::cli::memory::{self, Size};
 use std::io;
 use switchyard::import::Incoming;
 
-/// Bytes of the limit for each line of a log, and for each task of a scenario.
+/// The bytes of the memory limit budgeted for each line of a log and each task of a scenario.
 const TASK_BYTES: u64 = 500;
-/// What reading a text takes, in times its length: a tree of YAML is the most.
+/// The memory needed to parse a text, as a multiple of its length. A YAML tree is the worst case.
 const PARSE_FACTOR: u64 = 8;
+/// The ratio of the memory limit to the maximum length of one line.
+const LINE_LIMIT_DIVISOR: u64 = 200;
 
-/// A log or a table, loaded.
+/// Loads a log or a table into memory. Returns an error if it has too many bytes or lines, or if a line is too long.
 pub fn load_log(incoming: Incoming) -> io::Result<Incoming> {
     let limit = memory::limit().0;
     let mut size = Length { read: 0, max: limit / 4 };
-    let mut line = 0;
+    let mut line_length = 0;
     let mut line_feeds = 0;
-    let mut returns = 0;
+    let mut carriage_returns = 0;
     incoming.load(|block| {
         size.add(block)?;
         let count = |end: u8| block.iter().filter(|byte| **byte == end).count() as u64;
-        (line_feeds, returns) = (line_feeds + count(b'\n'), returns + count(b'\r'));
-        if line_feeds.max(returns) > limit / TASK_BYTES {
+        line_feeds += count(b'\n');
+carriage_returns += count(b'\r');
+        if line_feeds.max(carriage_returns) > limit / TASK_BYTES {
             return Err(too_much(format_args!("more than {} lines", limit / TASK_BYTES)));
         }
-        let last = block.iter().rev().position(|byte| matches!(byte, b'\n' | b'\r'));
-        line = last.unwrap_or(line + block.len());
-        if line as u64 > limit / 200 {
-            Err(too_much(format_args!("a line of more than {}", Size(limit / 200))))
+        let bytes_after_break = block.iter().rev().position(|byte| matches!(byte, b'\n' | b'\r'));
+        line_length = bytes_after_break.unwrap_or(line_length + block.len());
+        if line_length as u64 > limit / LINE_LIMIT_DIVISOR {
+            Err(too_much(format_args!("a line of more than {}", Size(limit / LINE_LIMIT_DIVISOR))))
         } else {
             Ok(())
         }
     })
 }
 
-/// All bytes of a scenario. It may be twice as long as a log, since it says the same in more words.
+/// Reads all bytes of a scenario. Its size limit is twice that of a log, because the format is more verbose.
 pub fn load_scenario(incoming: Incoming) -> io::Result<Vec<u8>> {
     let limit = memory::limit().0;
     let mut size = Length { read: 0, max: limit / 2 };
     let mut tasks = 0;
     let loaded = incoming.load(|block| {
-        // Every task has this key.
+        // Count the tasks by the `work` key, which every task has.
         tasks += String::from_utf8_lossy(block).matches("work:").count() as u64;
         if tasks > limit / TASK_BYTES {
             Err(too_much(format_args!("more than {} tasks", limit / TASK_BYTES)))
@@ -53,7 +55,7 @@ pub fn load_scenario(incoming: Incoming) -> io::Result<Vec<u8>> {
     loaded?.bytes(usize::MAX)
 }
 
-struct Length {
+/*>>ByteBudget*/ struct Length {
     read: u64,
     max: u64,
 }
@@ -66,6 +68,6 @@ impl Length {
     }
 }
 
-fn too_much(what: std::fmt::Arguments) -> io::Error {
-    io::Error::other(format!("it has {what}: {}", memory::limit_hint()))
+/*>>limit_error*/ fn too_much(excess: std::fmt::Arguments) -> io::Error {
+    io::Error::other(format!("it has {excess}: {}", memory::limit_hint()))
 }

@@ -1,4 +1,4 @@
-//! `--column`: the headings of a table that are not known by their names.
+//! The `--column` flag, which maps table headings that are not recognised automatically to task fields.
 
 use super::{LoadedScenario, TableFile, display_name, multi_file};
 use crate::cli::output;
@@ -35,44 +35,44 @@ impl Columns {
         Ok(map)
     }
 
-    /// As [`super::scenario`]. With any column, the source is read as a table whatever it is called.
-    pub fn scenario(&self, source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
+    /// Loads a scenario like [`super::scenario`]. If any `--column` was passed, `source` is read as a table.
+    pub fn scenario(&self, source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> {
         if self.is_empty() {
-            super::scenario(source, sets)
+            super::scenario(source, overrides)
         } else {
-            LoadedScenario::imported(self.import(None, source)?, sets)
+            LoadedScenario::imported(self.import(None, source)?, overrides)
         }
     }
 
-    /// The scenario of one source, or of several files and folders together.
-    pub fn scenario_of_all(&self, sources: &[String], sets: &[(&str, &str)]) -> Result<LoadedScenario> {
+    /// Loads the scenario of one source, or combines several files and folders into one scenario.
+    pub fn scenario_of_all(&self, sources: &[String], overrides: &[(&str, &str)]) -> Result<LoadedScenario> {
         if let [source] = sources {
-            return self.scenario(source, sets);
+            return self.scenario(source, overrides);
         }
         ensure!(self.is_empty(), "--column applies to a table, which is run alone");
-        LoadedScenario::imported(multi_file::import(sources)?, sets)
+        LoadedScenario::imported(multi_file::import(sources)?, overrides)
     }
 
-    /// What a file becomes, which has to be a table if there is any column.
+    /// Converts `file` into a scenario. The file must be a table if any `--column` was passed.
     pub fn import(&self, format: Option<Format>, file: &str) -> Result<Contents> {
         if let Some(format) = format.filter(|_| self.is_empty()) {
             return super::import(format, file);
         }
-        let no_table =
+        let not_a_table_message =
             || format!("--column applies to a table, and {} is none", switchyard::hint::short(&display_name(file)));
-        ensure!(file == "-" || Path::new(file).exists(), "{}: there is no such file", no_table());
+        ensure!(file == "-" || Path::new(file).exists(), "{}: there is no such file", not_a_table_message());
         let map = self.map()?;
         let opened = TableFile::open(file, TableContent::Tasks(&map))?;
-        ensure!(format.or_else(|| import::format_of(file, "")).is_none_or(|format| format == Format::Csv), no_table());
+        ensure!(format.or_else(|| import::format_of(file, "")).is_none_or(|format| format == Format::Csv), not_a_table_message());
         opened.import_rows(Format::Csv, &map)
     }
 
-    /// The text of a table of jobs, in a form that needs no columns.
+    /// Returns the text of a table of jobs, rewritten if necessary so that it can be read without a column mapping.
     pub fn jobs(&self, file: &str) -> Result<String> {
         let map = self.map()?;
         let text = TableFile::open(file, TableContent::Tasks(&map))?.into_text()?;
-        let is_refused = || import::table::ColumnChooser::of(&text).is_some_and(|chooser| chooser.needs_choice());
-        if self.is_empty() && !is_refused() {
+        let needs_mapping = || import::table::ColumnChooser::of(&text).is_some_and(|chooser| chooser.needs_choice());
+        if self.is_empty() && !needs_mapping() {
             return Ok(text);
         }
         let table = PastedTable::with_header(&text, &map, TimeUnit::Seconds);
@@ -82,7 +82,7 @@ impl Columns {
     }
 }
 
-/// An error of a table, with the flag that supplies a missing column.
+/// Converts a `TableError`, adding advice on the `--column` flag if a column is missing.
 pub(super) fn with_advice(TableError { error, unmatched_column }: TableError) -> Error {
     match unmatched_column {
         Some("length") => anyhow!("{error}\nname the heading of the tasks' lengths with --column work=HEADING"),

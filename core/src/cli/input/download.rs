@@ -1,4 +1,4 @@
-//! What a teacher has downloaded, in memory: a file, a folder or a zip archive.
+//! Reads the submissions that a teacher has downloaded into memory: a file, a folder or a zip archive.
 
 use crate::cli::output::guard::{self, Role};
 use anyhow::{Context as _, Result, ensure};
@@ -8,7 +8,7 @@ use switchyard::import::ForeignFile;
 use switchyard_office::{ARCHIVE_MAX, File, TEXT_MAX, UnpackBudget, is_archive, unpack};
 use walkdir::WalkDir;
 
-/// The files at `path`; not empty. What cannot be had is a file with an error, and has `path` itself if that is all of it.
+/// Returns the files at `path`, always at least one. An unreadable file is returned with an error instead of its bytes. If the whole download is unreadable, the result is one such file named `path`.
 pub fn read_download(path: &str) -> Vec<File> {
     files(path).unwrap_or_else(|error| vec![File { path: path.to_owned(), bytes: Err(format!("{error:#}")) }])
 }
@@ -26,13 +26,13 @@ fn files(path: &str) -> Result<Vec<File>> {
     }
     let walk = WalkDir::new(path).min_depth(1).sort_by_file_name().into_iter();
     let walk = walk.filter_entry(|entry| !UnpackBudget::is_ignored(&entry.file_name().to_string_lossy()));
-    // A link could lead to the teacher's own files.
+    // Skip symbolic links, which could point to the teacher's own files.
     for entry in
-        walk.take_while(|_| path != "-").filter(|entry| entry.as_ref().map_or(true, |it| it.file_type().is_file()))
+        walk.take_while(|_| path != "-").filter(|entry| entry.as_ref().map_or(true, |entry| entry.file_type().is_file()))
     {
         let entry = entry?;
         let bytes = read(entry.path()).map_err(|error| format!("{error:#}"));
-        // An archive counts with what it unpacks to, so one that is too large leaves the other students alone.
+        // An archive is charged by its unpacked size instead, so an oversized archive does not affect the other students.
         let size = bytes.as_ref().ok().filter(|bytes| !is_archive(bytes)).map_or(0, Vec::len);
         budget.take(1, size as u64).context("the folder is refused")?;
         files.extend(budget.expand(File { path: entry.path().to_string_lossy().replace(MAIN_SEPARATOR, "/"), bytes }));
@@ -46,7 +46,7 @@ fn read(path: &Path) -> Result<Vec<u8>> {
     read_bounded(std::fs::File::open(path).context("the file cannot be opened")?)
 }
 
-/// All of a file, or enough to see that it is too long for its kind.
+/// Reads all of `source`, or just enough to detect that it exceeds the size limit for a text or a zip archive.
 fn read_bounded(mut source: impl Read) -> Result<Vec<u8>> {
     let mut bytes = Vec::new();
     source.by_ref().take(TEXT_MAX as u64 + 1).read_to_end(&mut bytes).context("the file cannot be read")?;

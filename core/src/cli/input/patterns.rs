@@ -3,7 +3,7 @@
 use glob::{MatchOptions, glob_with};
 use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 
-/// The arguments with each pattern replaced by its files. Names have `/` on every system, as those in a folder or an archive do.
+/// Returns `arguments` with each glob pattern replaced by its matching files. Paths use `/` on every system, like the paths read from a folder or an archive.
 pub fn expand_patterns(arguments: &[String]) -> Vec<String> {
     let name = |file: &PathBuf| file.to_string_lossy().replace(MAIN_SEPARATOR, "/");
     let expand = |argument: &String| match matching_files(Path::new(argument)) {
@@ -13,13 +13,13 @@ pub fn expand_patterns(arguments: &[String]) -> Vec<String> {
     arguments.iter().flat_map(expand).collect()
 }
 
-/// The files that match `*` and `?`, by name and without hidden ones. `None` where there are none, and for a file that exists.
+/// Returns the files that match the wildcards `*` and `?` in `pattern`, sorted by name and without hidden files. Returns `None` if nothing matches, if there is no wildcard, or if `pattern` is an existing path.
 pub fn matching_files(pattern: &Path) -> Option<Vec<PathBuf>> {
     let text = pattern.to_str().filter(|text| text.contains(['*', '?']) && !pattern.exists())?;
-    // Windows has no classes of characters, and its file names often have brackets.
+    // Escape `[`: Windows patterns have no character classes, and its file names often contain brackets.
     let options = MatchOptions { case_sensitive: !cfg!(windows), ..MatchOptions::new() };
     let files = glob_with(&text.replace('[', "[[]"), options).ok()?.flatten();
-    // The option `require_literal_leading_dot` panics at a name that is not UTF-8.
+    // Filter hidden files here, because glob's `require_literal_leading_dot` panics on a name that is not UTF-8.
     let is_hidden = |file: &PathBuf| file.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"."));
     Some(files.filter(|file| !is_hidden(file)).collect::<Vec<_>>()).filter(|files| !files.is_empty())
 }

@@ -1,4 +1,4 @@
-//! Standard input. Every command reads it here, so that none waits silently on a terminal.
+//! Access to standard input. Commands read it through this module, so that none waits silently on a terminal.
 
 use crate::cli::output;
 use crate::cli::output::guard::{self, Role};
@@ -8,37 +8,37 @@ use switchyard::scenario::TEXT_LIMIT;
 
 const END_KEYS: &str = if cfg!(windows) { "Ctrl-Z and Enter" } else { "Ctrl-D" };
 
-/// The start of standard input where that was looked at, and whether it is all of it.
+/// The bytes of standard input that were read ahead, and whether they are the entire input.
 static PEEK: OnceLock<(Vec<u8>, bool)> = OnceLock::new();
 
-/// Standard input from its start.
+/// Returns a reader of standard input from its first byte, including any bytes that were read ahead.
 pub fn stdin() -> impl BufRead {
-    // The shell may have redirected a file here.
+    // The shell may have redirected standard input from a file, which must not be overwritten.
     guard::protect("/dev/stdin".as_ref(), Role::Input);
     if io::stdin().is_terminal() {
-        // A terminal reports the end only once, and a reader that asks again would wait.
+        // Buffer the input, because a terminal signals end of file only once and a second read would block.
         is_stdin_within(TEXT_LIMIT as u64);
     }
-    let (start, is_all) = PEEK.get().map_or((&[][..], false), |(start, is_all)| (start, *is_all));
-    start.chain(io::stdin().lock().take(if is_all { 0 } else { u64::MAX }))
+    let (prefix, is_complete) = PEEK.get().map_or((&[][..], false), |(prefix, is_complete)| (prefix, *is_complete));
+    prefix.chain(io::stdin().lock().take(if is_complete { 0 } else { u64::MAX }))
 }
 
-/// True when standard input has at most `most` bytes. It can then be read any number of times, and else once.
-pub fn is_stdin_within(most: u64) -> bool {
+/// Returns whether standard input has at most `max_bytes` bytes. If so, it is buffered and can be read repeatedly; otherwise it can be read only once.
+pub fn is_stdin_within(max_bytes: u64) -> bool {
     let read = || {
         if io::stdin().is_terminal() {
             output::note(format_args!(
                 "reading from the terminal until {END_KEYS}; or stop with Ctrl-C, and name a file"
             ));
         }
-        let mut start = Vec::new();
-        let length = io::stdin().take(most + 1).read_to_end(&mut start);
-        (start, length.is_ok_and(|length| length as u64 <= most))
+        let mut prefix = Vec::new();
+        let length = io::stdin().take(max_bytes + 1).read_to_end(&mut prefix);
+        (prefix, length.is_ok_and(|length| length as u64 <= max_bytes))
     };
     PEEK.get_or_init(read).1
 }
 
-/// Asks a question on a terminal. Without one, as in a script, the answer is yes.
+/// Asks a yes/no question and returns whether the user agreed. Returns `true` without asking if there is no terminal, as in a script.
 pub fn confirm(question: &str) -> bool {
     if !io::stdin().is_terminal() || !io::stderr().is_terminal() {
         return true;

@@ -15,12 +15,12 @@ pub(super) struct TableFile<'a> {
     file: &'a str,
     pub incoming: Incoming<'static>,
     pub is_workbook: bool,
-    /// The note that names the sheet, if there was a choice.
+    /// A note for the user that names the chosen sheet, if there were several to choose from.
     note: Option<String>,
 }
 
 impl<'a> TableFile<'a> {
-    /// Opens `file`, and refuses another program's file that cannot hold `content`.
+    /// Opens `file`. Returns an error if it is recognised as another program's format that cannot hold `content`.
     pub fn open(file: &'a str, content: TableContent) -> Result<Self> {
         let mut opened = Self { file, incoming: open_any(file)?, is_workbook: false, note: None };
         if opened.incoming.head().starts_with(ZIP_MAGIC) {
@@ -34,7 +34,7 @@ impl<'a> TableFile<'a> {
         }
         let head = opened.incoming.head();
         let checked = match content {
-            // `--column` makes tasks of any program's table.
+            // A `--column` mapping lets any program's table be read as tasks.
             TableContent::Tasks(map) if !map.is_empty() && has_mapped_header(head, map) => Ok(()),
             TableContent::History => ForeignFile::refuse_undrawable(head),
             _ => ForeignFile::refuse(head),

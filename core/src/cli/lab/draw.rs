@@ -1,4 +1,4 @@
-//! `switchyard draw`, and `run` of an experiment: an experiment, a history or a trace as a diagram or as text.
+//! Renders an experiment, a history or a trace as a diagram (`switchyard draw`), and an experiment as text (`switchyard run`).
 
 use super::{Source, format_output, open, without_scenarios};
 use crate::cli::made_by::MadeBy;
@@ -14,7 +14,7 @@ use switchyard::lab::LabInput;
 use switchyard_diagram::{Judged, Language, Options, Theme, View};
 use switchyard_history::{Consistency, Criterion, Question, Verdict, judge};
 
-const SUBJECT: &str = "A history, a trace or an experiment: a file, `-` for standard input, a link, or a name from \
+/*>>INPUT_HELP*/ const SUBJECT: &str = "A history, a trace or an experiment: a file, `-` for standard input, a link, or a name from \
     `switchyard list experiment`";
 
 #[derive(Args)]
@@ -66,10 +66,10 @@ fn judge_recording(subject: &LabInput, consistency: Option<Criterion>) -> Result
 
 impl Draw {
     pub fn run(&self) -> Result<ExitCode> {
-        let mut sets = self.source.overrides.pairs();
-        let own = [("execution", &self.execution), ("pattern", &self.pattern)];
-        sets.extend(own.into_iter().filter_map(|(key, value)| Some((key, value.as_deref()?))));
-        let judged = judge_recording(&open(&self.source.subject, &sets)?, self.consistency)?;
+        let mut overrides = self.source.overrides.pairs();
+        let shiviz_overrides = [("execution", &self.execution), ("pattern", &self.pattern)];
+        overrides.extend(shiviz_overrides.into_iter().filter_map(|(key, value)| Some((key, value.as_deref()?))));
+        let judged = judge_recording(&open(&self.source.subject, &overrides)?, self.consistency)?;
         if !self.source.overrides.scripts.is_empty() {
             output::note("--script has no effect, because a recorded history or trace has no policies");
         }
@@ -79,7 +79,7 @@ impl Draw {
         let theme = self.theme;
         let key = self.key.clone();
         let options = Options { view, width, language, theme, key, window: None };
-        // Finding the pages draws the recording once more, so it waits until they are needed.
+        // Paginate lazily, because it requires drawing the recording once more.
         let pages = LazyCell::new(|| judged.pages(&options));
         let page = |page: NonZero<usize>| {
             let window = pages.get(page.get() - 1).copied();
@@ -97,25 +97,24 @@ impl Draw {
     }
 }
 
-/// Runs an experiment and tells its story; as JSON, with all that was recorded.
-pub fn report_experiment(subject: &LabInput, made_by: &MadeBy, as_json: bool, file: Option<&Path>) -> Result<ExitCode> {
+/// Runs an experiment and prints a description of its outcome. The JSON form also includes the full recording.
+pub fn report_experiment(subject: &LabInput, provenance: &MadeBy, as_json: bool, file: Option<&Path>) -> Result<ExitCode> {
     let judged = judge_recording(subject, None)?;
-    let story = judged.story(Language::En);
+    let caption = judged.story(Language::En);
     let verdict = as_json.then(|| verdict(&judged)).flatten();
     let data =
-        serde_json::json!({"story": story, "verdict": verdict, "recording": judged.recording, "made_by": made_by});
+        serde_json::json!({"story": caption, "verdict": verdict, "recording": judged.recording, "made_by": provenance});
     let text = format_output(as_json, &data, || {
-        let reasons = story.reasons.iter().map(|(question, answer)| format!("  {question} {answer}"));
-        let head = [story.headline.clone(), story.summary.clone()];
-        let foot = story.facts.iter().cloned().chain([made_by.to_string()]);
-        head.into_iter().chain(reasons).chain(foot).filter(|line| !line.is_empty()).collect()
+        let reasons = caption.reasons.iter().map(|(question, answer)| format!("  {question} {answer}"));
+        let header = [caption.headline.clone(), caption.summary.clone()];
+        let footer = caption.facts.iter().cloned().chain([provenance.to_string()]);
+        header.into_iter().chain(reasons).chain(footer).filter(|line| !line.is_empty()).collect()
     })?;
     output::write(file, &text)?;
-    Ok(if story.holds == Some(false) { ExitCode::from(EXIT_NO) } else { ExitCode::SUCCESS })
+    Ok(if caption.holds == Some(false) { ExitCode::from(EXIT_NO) } else { ExitCode::SUCCESS })
 }
 
-/// Eventual consistency has no misfit of its own. Its verdict carries the first operation that is not linearizable, which the
-/// promise allows, and which readers of the JSON have had since the release.
+/// Returns the verdict for the JSON output. Eventual consistency has no mismatching operation of its own, so its `misfit` field is set to the first operation that is not linearizable. The model allows that operation, but released versions have always reported it.
 fn verdict(judged: &Judged) -> Option<Verdict> {
     let mut verdict = judged.verdict.clone()?;
     if let Some(history) =

@@ -10,7 +10,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use switchyard::lab::{Exploration, Limits, Outcome, Progress};
 
-const SUBJECT: &str = "An experiment with a `model` or a `schedule`: a file, `-` for standard input, a link, or a name from \
+/*>>INPUT_HELP*/ const SUBJECT: &str = "An experiment with a `model` or a `schedule`: a file, `-` for standard input, a link, or a name from \
     `switchyard list experiment`";
 
 #[derive(Args)]
@@ -49,27 +49,27 @@ impl Explore {
         );
         let limits = Limits { depth: self.depth, states: self.states, threads: threads(self.threads) };
         let spinner = progress::spinner();
-        let began = Stopwatch::start();
-        let mut show = |Progress { states, depth, .. }| {
+        let stopwatch = Stopwatch::start();
+        let mut show_progress = |Progress { states, depth, .. }| {
             progress::show(&spinner, states, || format!("depth {depth}, {states} states"));
             true
         };
-        let found = subject.explore(&limits, &mut show).map_err(Error::msg)?;
+        let exploration = subject.explore(&limits, &mut show_progress).map_err(Error::msg)?;
         spinner.finish_and_clear();
-        let refuted = || found.properties.iter().filter(|outcome| outcome.holds == Some(false));
+        let refuted = || exploration.properties.iter().filter(|outcome| outcome.holds == Some(false));
         if let Some(text) = refuted().find_map(|outcome| outcome.text.as_deref()) {
             save(self.output.as_deref(), text)?;
         }
-        print(self.json, &found, || {
-            let Exploration { states, transitions, depth, .. } = found;
-            let seconds = began.elapsed().as_secs_f64();
-            let which = if found.complete { "All" } else { "The first" };
-            let head = format!("{which} {states} states, {transitions} transitions, depth {depth}, in {seconds:.2} s.");
-            [head].into_iter().chain(found.properties.iter().map(line)).collect()
+        print(self.json, &exploration, || {
+            let Exploration { states, transitions, depth, .. } = exploration;
+            let seconds = stopwatch.elapsed().as_secs_f64();
+            let coverage = if exploration.complete { "All" } else { "The first" };
+            let summary = format!("{coverage} {states} states, {transitions} transitions, depth {depth}, in {seconds:.2} s.");
+            [summary].into_iter().chain(exploration.properties.iter().map(line)).collect()
         })?;
         Ok(if refuted().next().is_some() {
             ExitCode::from(EXIT_NO)
-        } else if found.properties.iter().any(|outcome| outcome.holds.is_none()) {
+        } else if exploration.properties.iter().any(|outcome| outcome.holds.is_none()) {
             ExitCode::from(EXIT_UNKNOWN)
         } else {
             ExitCode::SUCCESS
@@ -77,7 +77,7 @@ impl Explore {
     }
 }
 
-fn line(Outcome { name, expect, holds, steps, text }: &Outcome) -> String {
+/*>>format_outcome*/ fn line(Outcome { name, expect, holds, steps, text }: &Outcome) -> String {
     let sign = holds.map_or('?', |holds| if holds { '✓' } else { '✗' });
     let path = match (holds, text) {
         (Some(false), Some(_)) => format!(": violated after {steps} steps"),

@@ -1,4 +1,4 @@
-//! `switchyard futures`: when an outcome became inevitable.
+//! `switchyard futures`: finds when an outcome became inevitable, by sampling alternative continuations of a run.
 
 use super::{Source, condition, print, save};
 use anyhow::{Error, Result};
@@ -32,19 +32,19 @@ impl Futures {
         let (curve, scale) = subject.futures(&condition, self.samples).map_err(Error::msg)?;
         let picture = chances(&curve, scale, &Options { theme: Theme::Light, ..Options::default() });
         save(self.output.as_deref(), &picture.svg)?;
-        let moment = |at: i64| if scale == Scale::Steps { format!("step {at}") } else { Time(at as u64).to_string() };
-        let line = |Chance { at, hits, samples, causes }: &Chance| {
+        let format_time = |at: i64| if scale == Scale::Steps { format!("step {at}") } else { Time(at as u64).to_string() };
+        let format_point = |Chance { at, hits, samples, causes }: &Chance| {
             let causes: Vec<_> = causes.iter().map(|cause| cause.en.as_str()).collect();
             let bar = "█".repeat((hits * 20 / samples) as usize);
-            format!("{:>12} {:>4} % {bar:<20} {}", moment(*at), hits * 100 / samples, causes.join(" "))
+            format!("{:>12} {:>4} % {bar:<20} {}", format_time(*at), hits * 100 / samples, causes.join(" "))
                 .trim_end()
                 .to_owned()
         };
         print(self.json, &curve, || {
-            let certain = curve.iter().rev().take_while(|chance| chance.hits == chance.samples).last();
-            let since = certain
-                .map(|chance| format!("From {} on it happens in every future that was sampled.", moment(chance.at)));
-            curve.iter().map(line).chain(since).collect()
+            let first_certain = curve.iter().rev().take_while(|point| point.hits == point.samples).last();
+            let conclusion = first_certain
+                .map(|point| format!("From {} on it happens in every future that was sampled.", format_time(point.at)));
+            curve.iter().map(format_point).chain(conclusion).collect()
         })?;
         Ok(ExitCode::SUCCESS)
     }

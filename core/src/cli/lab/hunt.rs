@@ -12,11 +12,11 @@ use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use switchyard::clock::Duration;
 use switchyard::lab::{Catch, LabInput};
 
-/// How many seeds a thread takes at a time.
+/// The number of seeds that a thread claims at a time.
 const BATCH: u64 = 16;
 
-/// How many seeds are tried where no limit is given.
-const SEEDS: u64 = 100_000;
+/// The number of seeds tried if no limit is passed.
+/*>>DEFAULT_SEED_COUNT*/ const SEEDS: u64 = 100_000;
 
 #[derive(Args)]
 pub struct Hunt {
@@ -53,29 +53,29 @@ impl Hunt {
         let subject = self.source.open()?;
         let subject = if self.as_given { subject.as_given() } else { subject };
         let condition = condition(self.condition.as_deref(), &subject);
-        let began = Stopwatch::start();
-        let (catch, tried) = self.search(&subject, &condition, &began).map_err(Error::msg)?;
-        let seconds = began.elapsed().as_secs_f64();
-        let Some(found) = &catch else {
+        let stopwatch = Stopwatch::start();
+        let (counterexample, tried) = self.search(&subject, &condition, &stopwatch).map_err(Error::msg)?;
+        let seconds = stopwatch.elapsed().as_secs_f64();
+        let Some(found) = &counterexample else {
             let limit = if tried < self.seeds() { ", time limit reached" } else { "" };
-            let head =
+            let summary =
                 format!("Not found in {tried} seeds, {seconds:.2} s{limit}. No run met the condition {condition:?}.");
             if self.json {
-                output::note(&head);
+                output::note(&summary);
             }
-            print(self.json, &catch, || {
-                [head].into_iter().chain(subject.blind_spots().into_iter().map(|it| it.en)).collect()
+            print(self.json, &counterexample, || {
+                [summary].into_iter().chain(subject.blind_spots().into_iter().map(|blind_spot| blind_spot.en)).collect()
             })?;
             return Ok(ExitCode::SUCCESS);
         };
         save(self.output.as_deref(), &found.text)?;
-        print(self.json, &catch, || {
+        print(self.json, &counterexample, || {
             let Catch { seed, steps_before, steps, link, .. } = found;
-            let head =
+            let summary =
                 format!("Found with seed {seed} in {seconds:.2} s, and shrunk from {steps_before} steps to {steps}.");
-            let story = found.storyboard.iter().map(|sentence| format!("  {}", sentence.en));
+            let step_lines = found.storyboard.iter().map(|sentence| format!("  {}", sentence.en));
             let page = if found.on_playground { "play" } else { "lab" };
-            [head, String::new()].into_iter().chain(story).chain([String::new(), format!("{page}/#{link}")]).collect()
+            [summary, String::new()].into_iter().chain(step_lines).chain([String::new(), format!("{page}/#{link}")]).collect()
         })?;
         Ok(ExitCode::from(EXIT_NO))
     }
@@ -84,37 +84,36 @@ impl Hunt {
         self.seeds.unwrap_or(if self.time_limit.is_some() { u64::MAX / 2 } else { SEEDS })
     }
 
-    /// The counterexample with the lowest seed, and how many seeds were tried. Within the time limit, a thread skips only
-    /// seeds above one that has a counterexample.
-    fn search(&self, subject: &LabInput, condition: &str, began: &Stopwatch) -> Result<(Option<Catch>, u64), String> {
-        let next = AtomicU64::new(0);
-        let lowest = AtomicU64::new(self.seeds());
+    /// Returns the counterexample with the lowest seed, if any, and the number of seeds tried. Until the time limit is reached, a thread skips only seeds above a known counterexample.
+    fn search(&self, subject: &LabInput, condition: &str, stopwatch: &Stopwatch) -> Result<(Option<Catch>, u64), String> {
+        let next_seed = AtomicU64::new(0);
+        let seed_bound = AtomicU64::new(self.seeds());
         let tried = AtomicU64::new(0);
         let bar = if self.time_limit.is_some() { progress::spinner() } else { progress::bar(self.seeds()) };
-        let has_time = || self.time_limit.is_none_or(|limit| began.elapsed().as_micros() < limit.0.into());
+        let has_time = || self.time_limit.is_none_or(|limit| stopwatch.elapsed().as_micros() < limit.0.into());
         let work = || loop {
-            let first = next.fetch_add(BATCH, Relaxed);
+            let first = next_seed.fetch_add(BATCH, Relaxed);
             progress::show(&bar, first, || format!("seed {first}"));
             let seeds = first..first.saturating_add(BATCH).min(self.seeds());
-            let mut done = seeds.end.saturating_sub(first);
-            let mut goes_on = |count| {
-                done = if has_time() { done } else { done.min(count) };
-                count < done && first + count < lowest.load(Relaxed)
+            let mut batch_size = seeds.end.saturating_sub(first);
+            let mut should_continue = |count| {
+                batch_size = if has_time() { batch_size } else { batch_size.min(count) };
+                count < batch_size && first + count < seed_bound.load(Relaxed)
             };
-            if let Some(catch) = subject.hunt(condition, seeds, &mut goes_on)? {
-                lowest.fetch_min(catch.seed, Relaxed);
-                return Ok(Some(catch));
+            if let Some(counterexample) = subject.hunt(condition, seeds, &mut should_continue)? {
+                seed_bound.fetch_min(counterexample.seed, Relaxed);
+                return Ok(Some(counterexample));
             }
-            tried.fetch_add(done, Relaxed);
-            if first.saturating_add(BATCH) >= lowest.load(Relaxed) || !has_time() {
+            tried.fetch_add(batch_size, Relaxed);
+            if first.saturating_add(BATCH) >= seed_bound.load(Relaxed) || !has_time() {
                 return Ok(None);
             }
         };
-        let caught: Result<Vec<_>, String> = std::thread::scope(|scope| {
-            let running: Vec<_> = (0..threads(self.threads)).map(|_| scope.spawn(work)).collect();
-            running.into_iter().map(|it| it.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))).collect()
+        let results: Result<Vec<_>, String> = std::thread::scope(|scope| {
+            let handles: Vec<_> = (0..threads(self.threads)).map(|_| scope.spawn(work)).collect();
+            handles.into_iter().map(|handle| handle.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))).collect()
         });
         bar.finish_and_clear();
-        Ok((caught?.into_iter().flatten().min_by_key(|catch| catch.seed), tried.into_inner()))
+        Ok((results?.into_iter().flatten().min_by_key(|counterexample| counterexample.seed), tried.into_inner()))
     }
 }

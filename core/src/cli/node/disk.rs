@@ -16,15 +16,15 @@ use std::path::{Path, PathBuf};
 use switchyard::consensus::Protocol as _;
 
 const VERSION: u32 = 1;
-/// The log is also rewritten after this many appended bytes, because elections add records without causing a snapshot.
+/// The number of appended bytes after which the log is rewritten even without a snapshot, because elections add records without causing one.
 const APPENDED_BYTES_MAX: usize = 16_000_000;
 
 pub struct Disk {
     path: PathBuf,
-    /// Invariant: between calls, this equals the result of replaying the file.
+    /// The in-memory copy of the log's content. Invariant: between calls, it equals the result of replaying the file.
     image: Image,
     writer: Writer,
-    /// The lock has a file of its own, because the log is replaced.
+    /// The held lock file. It is separate from the log, because the log file gets replaced.
     _lock: File,
 }
 

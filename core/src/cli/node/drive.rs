@@ -16,11 +16,11 @@ use std::time::Duration;
 use std::{env, iter, thread};
 use switchyard::clock::Time;
 
-/// A longer line is skipped with a note.
+/// The maximum length of an input line. A longer line is skipped with a note.
 const LINE_BYTES_MAX: usize = 16_000_000;
 /// The maximum number of lines that share one sync, and that are read ahead.
 const BATCH_MAX: usize = 64;
-/// Virtual time stops here, so that adding a timeout to it cannot overflow.
+/// The upper bound of virtual time, chosen so that adding a timeout cannot overflow.
 const VIRTUAL_TIME_MAX: Time = Time(u64::MAX / 2);
 
 /// Runs the node until its input ends or its output is closed.
@@ -76,7 +76,7 @@ fn numbered_lines() -> impl Iterator<Item = (u64, Result<Vec<u8>>)> {
     (1..).zip(iter::from_fn(|| read_line().context("standard input cannot be read").transpose()))
 }
 
-/// Reads a line, and discards what follows its first byte over the limit.
+/// Reads a line of standard input, truncated to `LINE_BYTES_MAX + 1` bytes. Returns `None` at the end of the input.
 fn read_line() -> io::Result<Option<Vec<u8>>> {
     let mut input = io::stdin().lock();
     let mut line = Vec::new();

@@ -23,9 +23,9 @@ use switchyard::consensus::{
 use switchyard::ids::ReplicaId;
 use switchyard::rng::Rng;
 
-/// A leader refuses requests while it has this many uncommitted entries, which bounds its log during a partition.
+/// The number of uncommitted entries at which a leader refuses requests, which bounds its log during a partition.
 const UNCOMMITTED_MAX: u64 = 1_024;
-/// A request times out after this many of the longest election timeouts.
+/// The request timeout, as a multiple of the longest election timeout.
 const REQUEST_TIMEOUT_FACTOR: u64 = 10;
 
 /// The payload of an ordered link. Forwarded requests use the link under every protocol, because a duplicate would be
@@ -49,7 +49,7 @@ pub struct Host {
     now: Time,
     timers: Timers,
     requests: Requests,
-    /// The links are indexed by replica id.
+    /// The ordered link to each replica, indexed by replica ID.
     links: Vec<Link<Payload>>,
     unsynced: Vec<Write>,
     unsent: Vec<Envelope>,

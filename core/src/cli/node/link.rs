@@ -1,14 +1,12 @@
 //! An ordered link to one peer, over a network that loses, duplicates and reorders frames.
 //!
-//! Payloads arrive in order and at most once, even across restarts. The sender numbers them and retransmits them until
-//! they are acknowledged. Like a connection that breaks, a link drops payloads after a timeout or when either end restarts.
-//! Each frame names the start counts of both ends, so a restarted node accepts nothing that was meant for its predecessor.
+//! Payloads arrive in order and at most once, even across restarts. The sender numbers them and retransmits them until they are acknowledged. Like a connection that breaks, a link drops payloads after a timeout or when either end restarts. Each frame carries the start counts (incarnation numbers) of both ends, so a restarted node accepts nothing that was meant for its predecessor.
 
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, VecDeque};
 use switchyard::clock::{Duration, Time};
 
-/// The maximum number of unacknowledged payloads. One more drops the oldest.
+/// The maximum number of unacknowledged payloads. Sending another drops the oldest.
 const WINDOW: u64 = 4_096;
 /// The number of times that a payload is sent within the timeout.
 const ATTEMPTS: u64 = 8;
@@ -19,9 +17,9 @@ const UNKNOWN: u32 = 0;
 pub struct Frame<T> {
     sender_start: u32,
     receiver_start: u32,
-    /// The sender needs no payload below this sequence number any more.
+    /// The cumulative acknowledgement: the frame's sender no longer needs any payload below this sequence number.
     ack: u64,
-    /// The sender will not send a payload below this sequence number again.
+    /// The lowest sequence number that the frame's sender may still transmit.
     oldest: u64,
     /// A sequence number with its payload, or `None` in a plain acknowledgement.
     data: Option<(u64, T)>,
@@ -32,10 +30,10 @@ pub struct Link<T> {
     peer_start: u32,
     timeout: Duration,
     next_sequence: u64,
-    /// Invariant: the sequence numbers are consecutive, and end just below `next_sequence`.
+    /// The payloads awaiting acknowledgement. Invariant: their sequence numbers are consecutive and end just below `next_sequence`.
     unacknowledged: VecDeque<Outgoing<T>>,
     next_expected: u64,
-    /// Invariant: these payloads are less than [`WINDOW`] after `next_expected`.
+    /// The payloads received early, by sequence number. Invariant: each is less than [`WINDOW`] after `next_expected`.
     out_of_order: BTreeMap<u64, T>,
     owes_ack: bool,
 }
@@ -78,7 +76,7 @@ impl<T: Clone> Link<T> {
         if frame.sender_start > self.peer_start {
             self.connect(frame.sender_start);
         }
-        // A rejected frame is answered too, which tells the peer this node's start count.
+        // A rejected frame is answered too, so that the peer learns this node's start count.
         self.owes_ack |= frame.data.is_some();
         if frame.receiver_start != self.local_start {
             return Vec::new();

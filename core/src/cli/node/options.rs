@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use switchyard::consensus::{AnyParams, Consensus, ControlPolicy, Settings as _};
 use switchyard::policy::Family as _;
 
-/// These parameters describe the simulated host and not the protocol.
+/// The parameters that configure the simulated host rather than the protocol, and so cannot be set on a real node.
 const SIMULATOR_PARAMS: [&str; 3] = ["nodes", "sync", "sessions"];
 
 #[derive(Args)]

@@ -9,7 +9,7 @@ use crc::{CRC_32_ISO_HDLC, Crc, Digest};
 static CRC: Crc<u32> = Crc::<u32>::new(&CRC_32_ISO_HDLC);
 const PREFIX_BYTES: usize = 9;
 
-/// A codec encodes or decodes the records of one file, in order.
+/// An encoder or decoder for the records of one file, which must be processed in order.
 pub struct Codec(Digest<'static, u32>);
 
 impl Codec {
@@ -25,7 +25,7 @@ impl Codec {
     pub fn decode<'a>(&mut self, line: &'a [u8]) -> Result<Option<&'a [u8]>> {
         let Some((last, content)) = line.split_last() else { return Ok(None) };
         let (prefix, json) = content.split_at(PREFIX_BYTES.min(content.len()));
-        // Without any JSON, the checksum of the previous record would match again.
+        // Reject empty JSON, for which the checksum of the previous record would match again.
         let is_intact = !json.is_empty() && prefix == self.next_prefix(json).as_bytes();
         if *last != b'\n' {
             // A record of full length may have been acknowledged, so it must not be dropped as torn.

@@ -1,4 +1,4 @@
-//! The requests that wait for an answer, under ids that never repeat.
+//! The requests that are waiting for an answer, keyed by IDs that are never reused.
 
 use super::store::Operation;
 use super::wire::ReturnAddress;
@@ -11,12 +11,12 @@ use switchyard::ids::ReplicaId;
 
 /// The maximum number of waiting requests. Further ones are refused.
 const PENDING_MAX: usize = 1_024;
-/// Each start has its own range of ids, so an answer from before a restart matches no later request.
+/// The number of request IDs reserved for each start of the node, so that an answer from before a restart matches no later request.
 const IDS_PER_START: u64 = 1 << 40;
 
 pub enum Requester {
     Client(ReturnAddress),
-    /// A peer forwarded the request, and knows it by this id.
+    /// A peer that forwarded the request, and the ID that the request has on that peer.
     Peer(ReplicaId, RequestId),
 }
 
@@ -27,7 +27,7 @@ pub struct Pending {
 }
 
 pub struct Requests {
-    /// Invariant: the deadlines ascend with the ids.
+    /// The waiting requests. Invariant: the deadlines ascend with the IDs.
     pending: BTreeMap<RequestId, Pending>,
     unused_ids: Range<u64>,
     timeout: Duration,
@@ -40,7 +40,7 @@ impl Requests {
         Ok(Self { pending: BTreeMap::new(), unused_ids: end - IDS_PER_START..end, timeout })
     }
 
-    /// Registers a request. At the limit, the requester comes back as the error.
+    /// Registers a request and returns its ID. Returns `requester` as the error if too many requests are waiting or no IDs remain.
     pub fn insert(&mut self, now: Time, requester: Requester, operation: Operation) -> Result<RequestId, Requester> {
         if self.pending.len() >= PENDING_MAX {
             return Err(requester);

@@ -15,7 +15,7 @@ use switchyard::policy;
 pub struct Server {
     config: Config,
     seed: u64,
-    /// The host starts at `init`, which names the node and with it the log.
+    /// The replica's host, or `None` until the `init` message provides the node's name, which determines the log file.
     host: Option<Host>,
     replies: Vec<Envelope>,
 }
@@ -83,7 +83,7 @@ impl Server {
     fn parse_members(&self, body: &Value) -> Result<Members> {
         let members = Members::from_init(body)?;
         ensure!(self.host.as_ref().is_none_or(|host| *host.members() == members), "an earlier init gave other names");
-        // The protocol's table knows how many nodes it needs.
+        // Setting the `nodes` parameter validates the cluster size for this protocol.
         let count = policy::Value::Integer(members.node_ids.len() as i64);
         self.config.policy.clone().set("nodes", count).map_err(Error::msg)?;
         Ok(members)

@@ -58,7 +58,7 @@ impl ErrorCode {
 #[serde(from = "BTreeMap<String, String>", into = "BTreeMap<String, String>")]
 pub struct Store {
     values: BTreeMap<String, String>,
-    /// Invariant: this is the total length of the keys and values.
+    /// The total length of all keys and values, kept in step with `values`.
     bytes: usize,
 }
 

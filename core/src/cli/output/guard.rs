@@ -1,8 +1,6 @@
 //! Refuses an output that would replace an input, a database or another output.
 //!
-//! The command line does not name all inputs: a plan names its scenario, and a folder stands for its files. So each file
-//! is [protected](protect) when it is opened. The outputs are declared at the start, which makes a command fail when it
-//! opens such an input, and not after it has done its work.
+//! The command line does not name all inputs: a sweep's plan refers to a scenario file, and a folder expands to its files. So each file is [protected](protect) when it is opened. The outputs are declared at the start, which makes a command fail when it opens such an input, and not after it has done its work.
 
 use clap::ArgMatches;
 use std::collections::BTreeMap;
@@ -19,7 +17,7 @@ const DATABASE_SUFFIXES: [&str; 3] = ["-wal", "-shm", "-journal"];
 
 static FILES: Mutex<BTreeMap<FileId, Role>> = Mutex::new(BTreeMap::new());
 
-/// The use that a command makes of a file.
+/// The purpose for which a command uses a file.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Role {
     Input,
@@ -56,7 +54,7 @@ pub fn protect(path: &Path, role: Role) {
     }
 }
 
-/// Exits instead of returning an error, because the readers of folders skip a file that gives one.
+/// Prints `reason` and exits. Returning an error would not do, because the code that reads folders skips files with errors.
 fn refuse(reason: &str) -> ! {
     super::eprint_line(super::escape_controls(&format!("error: {reason}: choose another output file")));
     super::remove_unfinished();

@@ -15,7 +15,7 @@ pub struct Replacement {
     /// The temporary path, until the file is renamed.
     temp_path: Option<TempPath>,
     target: PathBuf,
-    /// Whether a write has failed. Such a file replaces nothing.
+    /// Whether a write has failed, in which case the target is never replaced.
     is_damaged: bool,
 }
 
@@ -36,7 +36,7 @@ impl Replacement {
             Err(error)
                 if exists && matches!(error.kind(), ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem) =>
             {
-                // The folder takes no new file, so the finished result will be copied over the old one.
+                // The folder is not writable, so write elsewhere and later copy the finished file over the old one.
                 create_temporary(&std::env::temp_dir())?
             }
             created => created?,

@@ -1,4 +1,4 @@
-//! Removes the temporary file of an output, and kills child processes, when the program is interrupted, terminated or hung up on.
+//! Signal handling: removes the temporary output file and kills child processes on `SIGINT`, `SIGTERM`, `SIGHUP` or `SIGQUIT`.
 
 #![allow(unsafe_code)] // the standard library has no signals
 
@@ -10,21 +10,20 @@ use std::ffi::{CString, OsStr, c_char, c_int};
 use std::ptr;
 use std::sync::atomic::{AtomicPtr, Ordering::SeqCst};
 
-/// Null, or a path that is never freed: a handler may read it at any moment.
+/// The path of the file to remove on a signal, or null. The string is never freed, because a handler may read it at any time.
 static FILE: AtomicPtr<c_char> = AtomicPtr::new(ptr::null_mut());
 
-/// It takes the place of the file that was named before.
+/// Registers `file` for removal on a signal, replacing any file registered earlier.
 pub fn remove_on_signal(file: &OsStr) {
     let Ok(file) = CString::new(file.as_encoded_bytes()) else { return };
     FILE.store(file.into_raw(), SeqCst);
     handle_signals();
 }
 
-/// A signal that is ignored, as under `nohup`, stays so.
+/// Installs the signal handlers. A signal that is ignored, as under `nohup`, stays ignored.
 fn handle_signals() {
     for signal in [libc::SIGINT, libc::SIGTERM, libc::SIGHUP, libc::SIGQUIT] {
-        // SAFETY: a `sigaction` of zeros is valid, and without a new action the first call only reads. `end` calls nothing but
-        // async-signal-safe functions.
+        // SAFETY: an all-zero `sigaction` is valid, and with a null new action the first call only reads. `on_signal` calls only async-signal-safe functions.
         unsafe {
             let mut old: libc::sigaction = std::mem::zeroed();
             if libc::sigaction(signal, ptr::null(), &raw mut old) == 0 && old.sa_sigaction == libc::SIG_DFL {
@@ -34,8 +33,8 @@ fn handle_signals() {
     }
 }
 
-/// Ends the program by the same signal, so that a shell's loop ends too.
-extern "C" fn end(signal: c_int) {
+/// Cleans up and then terminates the process with the same signal, so that an enclosing shell loop stops too.
+/*>>on_signal*/ extern "C" fn end(signal: c_int) {
     kill_groups();
     let file = FILE.load(SeqCst);
     // SAFETY: a path in `FILE` is never freed, and `sigemptyset` initialises the set.
@@ -48,7 +47,7 @@ extern "C" fn end(signal: c_int) {
         libc::pthread_sigmask(libc::SIG_SETMASK, &raw const blocked, ptr::null_mut());
         libc::signal(signal, libc::SIG_DFL);
         libc::raise(signal);
-        // The first process of a container outlives a signal for which it has no handler.
+        // Exit explicitly, because a container's PID 1 survives signals for which it has no handler.
         libc::_exit(128 + signal);
     }
 }

@@ -1,4 +1,4 @@
-//! Drives a world to its end, with pauses for all that follows it: the progress bar, the database, the metrics.
+//! Runs a simulation (`World`) to its end, pausing regularly to update the progress bar, the database and the metrics.
 
 use crate::cli::input::SharedRun;
 use crate::cli::store::StoreWriter;
@@ -12,7 +12,7 @@ use switchyard::predicate::{EventCategories, Predicate};
 use switchyard::trace::{Candidate, Event, Fingerprint, Sink};
 use switchyard::world::World;
 
-/// Steps between two looks at the progress bar; fewer than the world keeps names of tasks for.
+/// The number of steps between progress updates. It must be less than the number of steps for which the world retains task names.
 const PROGRESS_STEPS: u64 = 1_000;
 
 pub struct RunDriver {
@@ -20,39 +20,40 @@ pub struct RunDriver {
     pub fingerprint: Fingerprint,
     pub progress_bar: ProgressBar,
     pub shared_run: Option<SharedRun>,
-    /// What ends the run early, and whether it did.
+    /// The `--stop-when` condition, which ends the run early.
     pub stop_condition: Option<Predicate>,
+    /// Whether the run has been stopped early.
     pub stopped: bool,
-    /// True when only its output depends on the rest of the run: then it stops with the reader of that.
-    pub is_only_output: bool,
+    /// Whether only the output depends on the rest of the run, so that the run may stop when the output pipe closes.
+    /*>>stops_on_closed_pipe*/ pub is_only_output: bool,
     pub store_writer: Option<StoreWriter>,
     pub monitor: Monitor,
 }
 
 impl RunDriver {
-    /// Goes to the end. `pause` is called every now and then with the world and the sink.
+    /// Runs the simulation to its end, calling `on_pause` periodically with the world and the sink.
     pub fn run_to_end<S: Sink>(
         &mut self,
         sink: &mut S,
-        mut pause: impl FnMut(&World, &mut S) -> io::Result<()>,
+        mut on_pause: impl FnMut(&World, &mut S) -> io::Result<()>,
     ) -> Result<()> {
         if let Some(SharedRun { at, fingerprint, link }) = self.shared_run.take() {
-            self.run_watched(at, sink, &mut pause)?;
+            self.run_watched(at, sink, &mut on_pause)?;
             if !self.stopped && self.fingerprint.value() != fingerprint {
-                let departure = link.open().ok().and_then(|(_, departure)| departure);
-                let since = departure.map(|departure| format!(": {departure}")).unwrap_or_default();
+                let divergence = link.open().ok().and_then(|(_, divergence)| divergence);
+                let detail = divergence.map(|divergence| format!(": {divergence}")).unwrap_or_default();
                 self.progress_bar
-                    .suspend(|| output::note(format_args!("this version runs the shared scenario differently{since}")));
+                    .suspend(|| output::note(format_args!("this version runs the shared scenario differently{detail}")));
             }
         }
-        self.run_watched(Time::NEVER, sink, &mut pause)?;
+        self.run_watched(Time::NEVER, sink, &mut on_pause)?;
         self.monitor.finish(&self.world);
         self.progress_bar.finish_and_clear();
         crate::cli::scripts::show_output(&self.world, None);
         Ok(self.world.check_scripts()?)
     }
 
-    /// True when nothing that the run could still do would be seen.
+    /// Returns whether continuing would have no visible effect, because only the output matters and its pipe is closed.
     pub fn is_abandoned(&self) -> bool {
         self.is_only_output && output::is_pipe_closed()
     }
@@ -61,87 +62,87 @@ impl RunDriver {
         progress::show(&self.progress_bar, self.world.now().0, || self.world.now().to_string());
     }
 
-    /// Goes to a moment, by way of those at which the run is looked at.
-    fn run_watched<S: Sink>(
+    /// Runs until the time `to`, stopping at each of the monitor's sample times on the way.
+    /*>>run_with_sampling*/ fn run_watched<S: Sink>(
         &mut self,
         to: Time,
         sink: &mut S,
-        pause: &mut impl FnMut(&World, &mut S) -> io::Result<()>,
+        on_pause: &mut impl FnMut(&World, &mut S) -> io::Result<()>,
     ) -> Result<()> {
-        while let Some(look) = self.monitor.next_sample().filter(|look| *look < to.min(self.world.until())) {
-            // The clock must not pass the last step of a run that has no set end: its figures are over its length.
+        while let Some(sample_time) = self.monitor.next_sample().filter(|sample_time| *sample_time < to.min(self.world.until())) {
+            // If the run has no fixed end, the clock must not advance past its last step, because metrics are computed over the run's duration.
             while !self.stopped
-                && let Some(next) = self.world.next_time().filter(|next| *next <= look)
+                && let Some(next) = self.world.next_time().filter(|next| *next <= sample_time)
             {
-                self.run_until(next, sink, pause)?;
+                self.run_until(next, sink, on_pause)?;
             }
             if self.stopped || (self.world.next_time().is_none() && self.world.until() == Time::NEVER) {
                 break;
             }
-            self.run_until(look, sink, pause)?;
+            self.run_until(sample_time, sink, on_pause)?;
             if self.world.script_fault().is_some() {
                 return Ok(());
             }
             self.monitor.sample(&self.world);
         }
-        self.run_until(to, sink, pause)
+        self.run_until(to, sink, on_pause)
     }
 
     fn run_until<S: Sink>(
         &mut self,
         to: Time,
         sink: &mut S,
-        pause: &mut impl FnMut(&World, &mut S) -> io::Result<()>,
+        on_pause: &mut impl FnMut(&World, &mut S) -> io::Result<()>,
     ) -> Result<()> {
         while !self.stopped && self.stop_condition.is_some() {
             if self.step(to, sink)? {
                 return Ok(());
             }
-            pause(&self.world, sink)?;
+            on_pause(&self.world, sink)?;
             if self.world.steps().is_multiple_of(PROGRESS_STEPS) {
                 self.show_progress();
             }
         }
         while !self.stopped {
             // Formatting an event costs many times as much as simulating it.
-            let arrived = if output::is_pipe_closed() {
+            let reached_target = if output::is_pipe_closed() {
                 self.advance(to, PROGRESS_STEPS, &mut ())?
             } else {
                 self.advance(to, PROGRESS_STEPS, sink)?
             };
-            pause(&self.world, sink)?;
+            on_pause(&self.world, sink)?;
             self.stopped = self.is_abandoned();
             self.show_progress();
-            if arrived {
+            if reached_target {
                 return Ok(());
             }
         }
         Ok(())
     }
 
-    /// One step, and a look at whether the run ends here; true when nothing was left to do until `to`.
+    /// Runs one step and evaluates the stop condition. Returns whether no steps remain before `to`.
     fn step<S: Sink>(&mut self, to: Time, sink: &mut S) -> Result<bool> {
         let before = self.world.next_seq();
         let mut seen = CategorySink::default();
-        let arrived = self.advance(to, 1, &mut (&mut seen, &mut *sink))?;
+        let reached_target = self.advance(to, 1, &mut (&mut seen, &mut *sink))?;
         let stop = self.stop_condition.as_ref().filter(|_| self.world.next_seq() > before);
-        self.stopped = stop.is_some_and(|sentence| sentence.holds(&self.world, seen.0));
-        Ok(arrived)
+        self.stopped = stop.is_some_and(|condition| condition.holds(&self.world, seen.0));
+        Ok(reached_target)
     }
 
-    /// At most so many steps; true when nothing was left to do until `to`.
+    /// Runs at most `steps` steps. Returns whether no steps remain before `to`.
     fn advance<S: Sink>(&mut self, to: Time, steps: u64, sink: &mut S) -> Result<bool> {
         backlog::check_waiting(&self.world)?;
         let Some(store_writer) = &mut self.store_writer else {
             return Ok(self.world.run_some(to, steps, &mut self.fingerprint.before(sink)));
         };
-        let arrived = self.world.run_some(to, steps, &mut self.fingerprint.before(&mut (sink, &mut *store_writer)));
+        let reached_target = self.world.run_some(to, steps, &mut self.fingerprint.before(&mut (sink, &mut *store_writer)));
         store_writer.flush_if_due(&self.world, self.fingerprint)?;
-        Ok(arrived)
+        Ok(reached_target)
     }
 }
 
-/// Takes note of what kinds of events there were.
+/// A sink that records which categories of events occurred.
 #[derive(Default)]
 struct CategorySink(EventCategories);
 

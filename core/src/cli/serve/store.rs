@@ -1,7 +1,6 @@
-//! The store of `switchyard test` as a table of its runs, as Maelstrom's `serve` has one.
+//! Serves the results directory ("store") of `switchyard test` as a table of runs, like Maelstrom's `serve` command.
 //!
-//! A run is a folder `WORKLOAD/TIMESTAMP` with a recording. Only the files that a run writes are sent, and no link is followed: a
-//! store may come from a student.
+//! A run is a folder `WORKLOAD/TIMESTAMP` that contains a recording. Only the files that a run writes are served, and symbolic links are not followed, because a store may come from a student.
 
 use super::files;
 use serde_json::{Value, json};
@@ -16,31 +15,31 @@ const RESULTS: &str = "results.edn";
 /// The files of a run that the table links to, besides those in [`NODE_LOGS`].
 const FILES: [&str; 5] = [RESULTS, "history.txt", "jepsen.log", "messages.svg", "script.json"];
 const NODE_LOGS: &str = "node-logs";
-/// The table has the newest runs, and says how many there are.
+/// The maximum number of runs in the table, which lists the newest ones and the total count.
 const ROWS_MAX: usize = 500;
-/// The end of `results.edn` that holds both verdicts, in bytes.
+/// The number of bytes read from the end of `results.edn`, enough to include both verdicts.
 const VERDICTS_LENGTH: u64 = 64;
 
 pub struct Store(PathBuf);
 
-/// The fields are in the order by which runs are sorted.
+/// One test run in the store. The field order defines the sort order.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Run {
     timestamp: String,
-    /// Among the runs of a workload that began in the same second. The first has none.
+    /// The suffix that distinguishes runs of a workload started in the same second. `None` for the first.
     number: Option<u32>,
     workload: String,
-    /// Of its folder.
+    /// The name of the run's folder.
     name: String,
 }
 
 impl Store {
-    /// Nothing unless the folder has a finished run.
+    /// Opens the store in `folder`, or returns `None` if it contains no finished run.
     pub fn open(folder: &Path) -> Option<Self> {
         Some(Self(folder.to_owned())).filter(|store| !store.runs().is_empty())
     }
 
-    /// The answer for a path that is not the site's.
+    /// Returns the response for `path`, or `None` if the path does not belong to the store.
     pub fn reply(&self, path: &str) -> Option<Reply> {
         match path {
             PAGE => Some(Reply::text(path, include_str!("store.html"))),
@@ -58,7 +57,7 @@ impl Store {
                     return files::reply(&[folder.join(RECORDING)], file);
                 }
                 let shown_as = if file == "messages.svg" { file } else { "plain.txt" };
-                // A picture may hold a script.
+                // Sandbox the response, because an SVG image may contain a script.
                 Some(Reply::bytes(&folder.join(file))?.typed(shown_as).with("Content-Security-Policy: sandbox"))
             }
         }
@@ -69,8 +68,8 @@ impl Store {
         let row = |Run { timestamp, workload, name, .. }: &Run| {
             let folder = self.0.join(workload).join(name);
             let files = file_names(&folder);
-            let end = files.contains(&RESULTS).then(|| end_of(&folder.join(RESULTS))).flatten();
-            let verdict = |key| end.as_deref().and_then(|end| value_of(key, end));
+            let tail = files.contains(&RESULTS).then(|| end_of(&folder.join(RESULTS))).flatten();
+            let verdict = |key| tail.as_deref().and_then(|tail| value_of(key, tail));
             json!({
                 "workload": workload, "name": name, "timestamp": timestamp, "files": files, "logs": log_names(&folder),
                 "valid": verdict(":valid? "), "strict": verdict(":strict-valid? "),
@@ -79,7 +78,7 @@ impl Store {
         json!({"count": runs.len(), "runs": runs.iter().rev().take(ROWS_MAX).map(row).collect::<Vec<_>>()})
     }
 
-    /// The oldest first.
+    /// Returns all runs, oldest first.
     fn runs(&self) -> Vec<Run> {
         let mut runs = Vec::new();
         for workload in names_in(&self.0, FileType::is_dir) {
@@ -110,14 +109,14 @@ fn file_names(run: &Path) -> Vec<&'static str> {
 fn log_names(run: &Path) -> Vec<String> {
     let logs = run.join(NODE_LOGS);
     let mut names = if is(&logs, FileType::is_dir) { names_in(&logs, FileType::is_file) } else { Vec::new() };
-    // n2 comes before n10.
+    // Sort by length first, so that `n2` comes before `n10`.
     names.sort_unstable_by(|a, b| (a.len(), a).cmp(&(b.len(), b)));
     names
 }
 
-/// A link is neither a file nor a folder.
-fn is(path: &Path, kind: fn(&FileType) -> bool) -> bool {
-    path.symlink_metadata().is_ok_and(|it| kind(&it.file_type()))
+/// Returns whether the file type of `path` satisfies `kind`. A symbolic link counts as neither a file nor a folder.
+/*>>has_file_type*/ fn is(path: &Path, kind: fn(&FileType) -> bool) -> bool {
+    path.symlink_metadata().is_ok_and(|metadata| kind(&metadata.file_type()))
 }
 
 fn names_in(folder: &Path, kind: fn(&FileType) -> bool) -> Vec<String> {
@@ -125,15 +124,15 @@ fn names_in(folder: &Path, kind: fn(&FileType) -> bool) -> Vec<String> {
     entries.filter(|entry| is(&entry.path(), kind)).filter_map(|entry| entry.file_name().into_string().ok()).collect()
 }
 
-fn end_of(results: &Path) -> Option<String> {
+/*>>read_tail*/ fn end_of(results: &Path) -> Option<String> {
     let mut file = File::open(results).ok()?;
-    let mut end = Vec::new();
+    let mut tail = Vec::new();
     file.seek(SeekFrom::Start(file.metadata().ok()?.len().saturating_sub(VERDICTS_LENGTH))).ok()?;
-    file.read_to_end(&mut end).ok()?;
-    Some(String::from_utf8_lossy(&end).into_owned())
+    file.read_to_end(&mut tail).ok()?;
+    Some(String::from_utf8_lossy(&tail).into_owned())
 }
 
-/// `true`, `false` or `unknown`. The verdicts of the whole run are the last fields, after those of its parts.
-fn value_of<'a>(key: &str, end: &'a str) -> Option<&'a str> {
-    end.rsplit_once(key)?.1.trim_start_matches(':').split([',', '}']).next()
+/// Returns the last value of `key` in `tail`: `true`, `false` or `unknown`. The overall verdicts come last in `results.edn`, after those of the individual checks.
+fn value_of<'a>(key: &str, tail: &'a str) -> Option<&'a str> {
+    tail.rsplit_once(key)?.1.trim_start_matches(':').split([',', '}']).next()
 }

@@ -1,6 +1,6 @@
-//! What `serve` opens. A name or a link is part of an address; a file and a store have a page of their own.
+//! The item that `switchyard serve` opens. A built-in name or a link becomes part of the URL; a file or a directory of test results gets a dedicated page.
 //!
-//! Files are read anew for each request, and are sent without the header that lets other origins read the site.
+//! Files are re-read for each request, and are sent without the CORS header that lets other origins read the site.
 
 use super::files;
 use super::store::{self, Store};
@@ -26,7 +26,7 @@ impl Subject {
             return Ok(Self::Store(store));
         }
         let scenarios = builtin::SCENARIOS.iter().map(|(key, _)| ("play", *key));
-        let builtins: Vec<_> = scenarios.chain(lab::builtins().map(|it| ("lab", it.name))).collect();
+        let builtins: Vec<_> = scenarios.chain(lab::builtins().map(|experiment| ("lab", experiment.name))).collect();
         if let Some((folder, name)) = builtins.iter().find(|(_, name)| *name == source) {
             return Ok(Self::Page(format!("{folder}/#{name}")));
         }
@@ -40,7 +40,7 @@ impl Subject {
         bail!("there is no file {source:?}, and no built-in of that name{hint}: see switchyard list scenario")
     }
 
-    /// The address within the site that shows it.
+    /// Returns the site-relative URL of the page that shows this subject.
     pub fn page(&self) -> &str {
         match self {
             Self::Page(page) => page,
@@ -49,13 +49,13 @@ impl Subject {
         }
     }
 
-    /// The answer for a path that is not the site's.
+    /// Returns the response for `path`, or `None` if the path does not belong to this subject.
     pub fn reply(&self, path: &str) -> Option<Reply> {
         let reply = match self {
             Self::Page(_) => return None,
             _ if path == files::SCRIPT.0 => Reply::text(path, files::SCRIPT.1),
             Self::File(file) => {
-                // SQLite has its latest transactions in a log beside the database.
+                // Also serve SQLite's write-ahead log, which holds a database's latest transactions.
                 let mut log = file.clone().into_os_string();
                 log.push("-wal");
                 files::reply(&[file.clone(), log.into()], path)?
@@ -66,11 +66,11 @@ impl Subject {
     }
 }
 
-/// The same page of this site as a link names of any.
+/// Converts a link to any copy of the site into the relative URL of the same page on this server.
 fn page_of_link(source: &str) -> Option<String> {
     let (before, fragment) = source.rsplit_once('#').unwrap_or(("", source));
-    let (place, query) = before.split_at(before.find('?').unwrap_or(before.len()));
-    let folder = if lab::LabInput::is_experiment(fragment) || place.ends_with("/lab/") {
+    let (base_url, query) = before.split_at(before.find('?').unwrap_or(before.len()));
+    let folder = if lab::LabInput::is_experiment(fragment) || base_url.ends_with("/lab/") {
         "lab"
     } else if link::is_link(source) && !fragment.contains("://") {
         "play"

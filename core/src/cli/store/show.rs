@@ -1,4 +1,4 @@
-//! `switchyard show`: the runs and sweeps of a database, or one of them, which it can also delete.
+//! `switchyard show`: lists the runs and sweeps in a database, or shows or deletes one of them.
 
 use super::rows::RowOwner;
 use crate::cli::{input, output, sweep};
@@ -75,8 +75,8 @@ pub fn show(options: &Options) -> Result<ExitCode> {
 
 impl Options {
     fn delete(&self, db: &mut Connection) -> Result<String> {
-        let named = self.run.map(|run| (RowOwner::Run, run)).or(self.sweep.map(|sweep| (RowOwner::Sweep, sweep)));
-        let (owner, number) = named.context("expected the number of a run or a sweep")?;
+        let selected = self.run.map(|run| (RowOwner::Run, run)).or(self.sweep.map(|sweep| (RowOwner::Sweep, sweep)));
+        let (owner, number) = selected.context("expected the number of a run or a sweep")?;
         let name = format!("{} {number}", owner.key_column());
         let rows = owner.row_count(db, number)?;
         ensure!(rows > 0, "there is no {name}");
@@ -112,36 +112,36 @@ impl Options {
             db.query_row(query, params![number, format], |row| row.get::<_, String>(0)).optional()
         };
         let StoredRun { state, reached, events, tasks, version, .. } = run;
-        let head = format!(
+        let header = format!(
             "run {number}, by version {version}: {state} at {reached}, after {events} events, with {tasks} tasks stored"
         );
         match self.format {
-            Format::Text => Ok(format!("{head}\n{}", document("text")?.unwrap_or_default())),
-            Format::Json => document("json")?.with_context(|| format!("{head}: it has no report")),
+            Format::Text => Ok(format!("{header}\n{}", document("text")?.unwrap_or_default())),
+            Format::Json => document("json")?.with_context(|| format!("{header}: it has no report")),
             Format::Scenario => document("scenario")?.context("the run's scenario is missing from the database"),
         }
     }
 }
 
-fn runs(db: &Connection, only: Option<u32>) -> rusqlite::Result<Vec<StoredRun>> {
+fn runs(db: &Connection, run_filter: Option<u32>) -> rusqlite::Result<Vec<StoredRun>> {
     let mut query = db.prepare(
         "SELECT run, iif(title = '', source, title), seed, version, state, reached_us, events,
            (SELECT count(*) FROM task_rows WHERE run = runs.run), fingerprint, claims_met
          FROM runs WHERE run = coalesce(?, run) ORDER BY run",
     )?;
-    let kept = |row: &rusqlite::Row| {
+    let parse_row = |row: &rusqlite::Row| {
         let (run, title, seed, version, state, reached, events, tasks, fingerprint, claims_met) = row.try_into()?;
         let reached = Time(i64::unsigned_abs(reached));
         Ok(StoredRun { run, title, seed, version, state, reached, events, tasks, fingerprint, claims_met })
     };
-    query.query_map([only], kept)?.collect()
+    query.query_map([run_filter], parse_row)?.collect()
 }
 
 fn list(runs: &[StoredRun]) -> String {
-    let line = |it: &StoredRun| {
-        let claims = it.claims_met.map_or("", |met| if met { "met" } else { "unmet" });
+    let line = |run: &StoredRun| {
+        let expectations = run.claims_met.map_or("", |met| if met { "met" } else { "unmet" });
         let cells: [&dyn ToString; 8] =
-            [&it.run, &it.state, &it.reached, &it.tasks, &it.seed, &claims, &it.fingerprint, &it.title];
+            [&run.run, &run.state, &run.reached, &run.tasks, &run.seed, &expectations, &run.fingerprint, &run.title];
         cells.map(ToString::to_string)
     };
     if runs.is_empty() {

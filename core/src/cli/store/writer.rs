@@ -1,4 +1,4 @@
-//! Stores a run while it runs: events become rows on the run's thread, and another thread writes them.
+//! Stores a run in the database while it executes: the simulation thread converts events to rows, and a writer thread inserts them.
 
 use super::insert;
 use crate::cli::wall_clock::Stopwatch;
@@ -12,10 +12,11 @@ use switchyard::scenario::Additions;
 use switchyard::trace::{Candidate, Event, Fingerprint, Sink};
 use switchyard::world::World;
 
-/// A batch leaves when it is so large (3,000 tasks), or so old. The writer starts with the first and ends after the last.
+/// The size at which a batch is sent to the writer thread, about 3,000 tasks. The writer is idle until the first batch, and finishes after the last.
 const BATCH_BYTES_MAX: usize = 1 << 20;
+/// The age at which a batch is sent even if it is not full.
 const BATCH_AGE_MAX: Duration = Duration::from_millis(500);
-/// Batches that may wait for the writer. Beyond that the run waits.
+/// The maximum number of batches queued for the writer thread. Beyond that, the simulation blocks.
 const BACKLOG_MAX: usize = 4;
 
 pub struct StoreWriter {
@@ -23,13 +24,13 @@ pub struct StoreWriter {
     run: i64,
     recorder: Recorder,
     since_metrics: Stopwatch,
-    /// `None` once the writer has ended.
+    /// The writer thread, or `None` once it has been joined.
     writer: Option<Writer>,
 }
 
 struct Writer {
     batches: SyncSender<(Batch, Reached)>,
-    /// Those that are written come back empty: new memory costs a page fault for every twelve tasks.
+    /// Written batches, returned empty for reuse. Fresh memory would cost a page fault every twelve tasks.
     recycled: Receiver<Batch>,
     thread: JoinHandle<Result<()>>,
 }
@@ -39,16 +40,16 @@ impl StoreWriter {
     pub fn begin(file: &Path, origin: &Origin, additions: &Additions) -> Result<Self> {
         let mut db = super::create(file)?;
         let run = insert::run(&mut db, origin, additions).with_context(|| file.display().to_string())?;
-        let (batches, waiting) = mpsc::sync_channel::<(Batch, Reached)>(BACKLOG_MAX);
-        let (back, recycled) = mpsc::channel();
+        let (batches, batch_receiver) = mpsc::sync_channel::<(Batch, Reached)>(BACKLOG_MAX);
+        let (recycle_sender, recycled) = mpsc::channel();
         let write = move || {
             let mut before = Reached::start();
-            for (mut batch, reached) in waiting {
-                ensure!(insert::batch(&mut db, run, &batch, [&before, &reached])?, "run {run} was deleted meanwhile");
+            for (mut batch, reached) in batch_receiver {
+                ensure!(insert::batch(&mut db, run, &batch, &before, &reached)?, "run {run} was deleted meanwhile");
                 before = reached;
                 batch.clear();
-                // After the end of the run it is not needed.
-                let _ = back.send(batch);
+                // Sending fails only after the run has ended, when the batch is no longer needed.
+                let _ = recycle_sender.send(batch);
             }
             Ok(())
         };
@@ -61,7 +62,7 @@ impl StoreWriter {
         })
     }
 
-    /// To be called between steps, at least once in a thousand.
+    /// Sends the current batch to the writer if it is large or old enough. Must be called between simulation steps, at least once every 1,000 steps.
     pub fn flush_if_due(&mut self, world: &World, fingerprint: Fingerprint) -> Result<()> {
         self.recorder.gather(world);
         let is_old = self.since_metrics.elapsed() >= BATCH_AGE_MAX;
@@ -75,7 +76,7 @@ impl StoreWriter {
         Ok(())
     }
 
-    /// Writes the end of the run and waits for the writer; the run's number.
+    /// Writes the final rows, waits for the writer thread and returns the run's number.
     pub fn finish(mut self, world: &World, fingerprint: Fingerprint, end: &End) -> Result<i64> {
         let reached = self.recorder.finish(world, fingerprint, end);
         self.send(reached)?;

@@ -1,7 +1,6 @@
 //! The result of a sweep: means with Student's 95 % confidence intervals, and differences paired by seed.
 //!
-//! Settings share their seeds, and so their tasks (common random numbers). The interval of a difference is taken from the
-//! differences under each seed, which vary far less than the figures (Law, Simulation Modeling and Analysis, 10.2 and 11.2).
+//! Settings share their seeds, and so their tasks (common random numbers). The confidence interval of a difference is computed from the per-seed differences, which vary far less than the metrics themselves (Law, Simulation Modeling and Analysis, 10.2 and 11.2).
 
 use super::metric::Metric;
 use super::trials::Trials;
@@ -13,48 +12,50 @@ use switchyard::export::database::interval::numbers;
 use switchyard::export::database::{Design, WORK_TABLES};
 use switchyard::race::{Better, Estimate, Gaps, Percentiles, Unit, Work, shortfalls};
 
-/// Fewer seeds say too little about their spread to stop on.
+/// The minimum number of seeds before stopping early. Fewer give too poor an estimate of the variance.
 const SEEDS_MIN: usize = 20;
 
 #[derive(Serialize)]
 pub struct Conclusion<'a> {
     pub design: &'a Design,
-    /// How many seeds count: fewer than the design has when the intervals were narrow enough before.
+    /// The number of seeds used. It is lower than planned if the confidence intervals became narrow enough earlier.
     pub seeds: usize,
     pub comparisons: Vec<Comparison<'a>>,
-    /// Trials with a claim that does not hold, and the first of them.
+    /// The number of trials with an unmet expectation.
     pub unmet: usize,
+    /// A description of the first trial with an unmet expectation.
     pub first_unmet: Option<String>,
-    /// By setting, under how many seeds it meets the expectations; empty when they bar none.
+    /// The number of seeds with which each setting meets the expectations. Empty if the expectations disqualify no setting.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub met: Vec<usize>,
-    /// By setting, its work if it falls short.
+    /// The work totals of each setting that leaves too much work undone, and `None` for the other settings.
     pub shortfalls: Vec<Option<Work>>,
     #[serde(skip)]
     pub has_percentiles: bool,
 }
 
-/// What follows when no setting meets the expectations under every seed. If one does, the others never win.
+/// The rule for choosing a winner if no setting meets the expectations with every seed. If some setting does, those that do not can never win.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Expectations {
-    /// None wins.
+    /// No setting wins.
     Required,
-    /// They are taken to be about another run, and any setting may win.
+    /// The expectations are assumed to describe a different run, and any setting may win.
     Optional,
 }
 
-/// The settings by one figure.
+/// A comparison of all settings on one metric.
 #[derive(Serialize)]
 pub struct Comparison<'a> {
+    /// The key of the metric.
     pub figure: &'a str,
     pub unit: Unit,
     pub better: Better,
-    /// True for a utilisation that counts what containers reserve.
+    /// Whether the metric is a utilisation that includes the CPU reserved by containers.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_reserved: bool,
-    /// The setting with the best mean of those that may win; the first where neither more nor less is better.
+    /// The baseline setting: the one with the best mean among those eligible to win, or the first of them if the metric has no better direction.
     pub against: &'a str,
-    /// The same, if it is clearly better than each of the others.
+    /// The baseline setting, if it is significantly better than every other eligible setting.
     pub winner: Option<&'a str>,
     pub rows: Vec<Row<'a>>,
 }
@@ -62,49 +63,48 @@ pub struct Comparison<'a> {
 #[derive(Serialize)]
 pub struct Row<'a> {
     pub setting: &'a str,
-    /// The seeds under which it has the figure.
+    /// The number of seeds for which this setting has a value of the metric.
     pub seeds: usize,
     pub estimate: Option<Estimate>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub percentiles: Option<Percentiles>,
-    /// This setting less the one that all are held against.
+    /// The difference from the baseline setting.
     pub difference: Option<Estimate>,
-    /// True when it cannot win the figure, since it falls short.
+    /// Whether the setting is disqualified on this metric, because it leaves too much work undone.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_barred: bool,
-    /// True when it cannot win any figure, since it fails the expectations under some seed.
+    /// Whether the setting is disqualified on all metrics, because it fails the expectations with some seed.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub fails_expectations: bool,
-    /// The seeds with an infinite or missing value. A setting that has any cannot win the figure.
+    /// The counts of seeds with an infinite or missing value. Any such seed disqualifies the setting on this metric.
     #[serde(skip_serializing_if = "Gaps::is_empty")]
     pub gaps: Gaps,
 }
 
-/// The rule to stop. It looks at fixed numbers of seeds, each a tenth more than the last, so that the number at which it stops
-/// does not depend on threads, parts or interruptions.
+/// The rule for stopping a sweep early. It is evaluated at fixed seed counts, each 10 % above the last, so that the stopping point does not depend on threads, parts or interruptions.
 pub struct StoppingRule<'a> {
     design: &'a Design,
     seeds: usize,
-    /// No trial is missing before this place.
+    /// The length of the prefix of `Trials::all` in which no trial is missing.
     complete_count: usize,
 }
 
 impl<'a> StoppingRule<'a> {
     pub fn new(design: &'a Design) -> Self {
-        let all = design.seeds as usize;
-        Self { design, seeds: if design.stop.is_some() { all.min(SEEDS_MIN) } else { all }, complete_count: 0 }
+        let planned_seeds = design.seeds as usize;
+        Self { design, seeds: if design.stop.is_some() { planned_seeds.min(SEEDS_MIN) } else { planned_seeds }, complete_count: 0 }
     }
 
-    /// How many seeds count; `None` while trials are missing.
+    /// Returns the number of seeds to use for the result, or `None` if more trials are needed.
     pub fn sufficient_seeds(&mut self, trials: &Trials) -> Option<usize> {
-        let all = self.design.seeds as usize;
+        let planned_seeds = self.design.seeds as usize;
         let settings = self.design.settings.len();
         self.complete_count += trials.all[self.complete_count..].iter().take_while(|trial| trial.is_some()).count();
         while self.seeds * settings <= self.complete_count {
-            if self.seeds == all || (0..settings).all(|setting| self.is_narrow(trials, setting)) {
+            if self.seeds == planned_seeds || (0..settings).all(|setting| self.is_narrow(trials, setting)) {
                 return Some(self.seeds);
             }
-            self.seeds = all.min(self.seeds + self.seeds / 10);
+            self.seeds = planned_seeds.min(self.seeds + self.seeds / 10);
         }
         None
     }
@@ -119,17 +119,17 @@ impl<'a> StoppingRule<'a> {
     }
 }
 
-/// `None` while trials are missing.
-pub fn of<'a>(design: &'a Design, trials: &Trials) -> Option<Conclusion<'a>> {
+/// Computes the result of a sweep with [`Expectations::Required`], or returns `None` if trials are missing.
+/*>>from_trials*/ pub fn of<'a>(design: &'a Design, trials: &Trials) -> Option<Conclusion<'a>> {
     judged(design, trials, Expectations::Required)
 }
 
-/// The same under a choice of `--no-expect`.
-pub fn judged<'a>(design: &'a Design, trials: &Trials, expectations: Expectations) -> Option<Conclusion<'a>> {
+/// Computes the result of a sweep under the given `expectations` rule, or returns `None` if trials are missing.
+/*>>from_trials_with*/ pub fn judged<'a>(design: &'a Design, trials: &Trials, expectations: Expectations) -> Option<Conclusion<'a>> {
     let seeds = StoppingRule::new(design).sufficient_seeds(trials)?;
     let counted = trials.all[..seeds * design.settings.len()].iter().enumerate();
-    let mut unmet = counted.filter_map(|(place, trial)| {
-        Some((trials.replication_and_setting(place), trial.as_ref()?.unmet_claims.as_ref()?))
+    let mut unmet = counted.filter_map(|(trial_index, trial)| {
+        Some((trials.replication_and_setting(trial_index), trial.as_ref()?.unmet_claims.as_ref()?))
     });
     let work: Vec<_> = (0..design.settings.len()).map(|setting| trials.mean_work(setting, seeds)).collect();
     let shortfalls = shortfalls(&work);
@@ -141,11 +141,11 @@ pub fn judged<'a>(design: &'a Design, trials: &Trials, expectations: Expectation
         design,
         seeds,
         comparisons: (0..design.figures.len())
-            .map(|figure| compare(design, trials, (figure, seeds), &shortfalls, &failing))
+            .map(|metric_index| compare(design, trials, (metric_index, seeds), &shortfalls, &failing))
             .collect(),
         unmet: unmet.clone().count(),
-        first_unmet: unmet.next().map(|((replication, setting), claims)| {
-            format!("{} with seed {}: {claims}", design.settings[setting].name, design.seed(replication))
+        first_unmet: unmet.next().map(|((replication, setting), unmet_expectations)| {
+            format!("{} with seed {}: {unmet_expectations}", design.settings[setting].name, design.seed(replication))
         }),
         shortfalls,
         has_percentiles: false,
@@ -155,40 +155,40 @@ pub fn judged<'a>(design: &'a Design, trials: &Trials, expectations: Expectation
 fn compare<'a>(
     design: &'a Design,
     trials: &Trials,
-    (figure, seeds): (usize, usize),
+    (metric_index, seeds): (usize, usize),
     shortfalls: &[Option<Work>],
     failing: &[bool],
 ) -> Comparison<'a> {
-    let key = &design.figures[figure];
+    let key = &design.figures[metric_index];
     let metric = Metric::of(key);
     let (unit, better) = metric.scale();
-    let is_barred = |setting: usize| metric.bars(shortfalls[setting]);
-    let values = |setting| trials.values(setting, figure, seeds);
+    let is_disqualified = |setting: usize| metric.bars(shortfalls[setting]);
+    let values = |setting| trials.values(setting, metric_index, seeds);
     let estimates: Vec<_> = (0..design.settings.len()).map(|setting| estimate(values(setting))).collect();
     let by_setting: Vec<Vec<_>> = (0..design.settings.len()).map(|setting| values(setting).collect()).collect();
     let gaps = Gaps::by_setting(key, &by_setting);
-    let means = estimates.iter().enumerate().filter_map(|(setting, it)| Some((setting, it.as_ref()?.mean)));
-    let means = means.filter(|(setting, _)| !is_barred(*setting) && !failing[*setting] && gaps[*setting].is_empty());
-    let best = means.reduce(|best, next| if better.than(next.1, best.1) { next } else { best }).map_or(0, |it| it.0);
-    let row = |(setting, own): (usize, _)| Row {
+    let means = estimates.iter().enumerate().filter_map(|(setting, estimate)| Some((setting, estimate.as_ref()?.mean)));
+    let means = means.filter(|(setting, _)| !is_disqualified(*setting) && !failing[*setting] && gaps[*setting].is_empty());
+    let best = means.reduce(|best, next| if better.than(next.1, best.1) { next } else { best }).map_or(0, |entry| entry.0);
+    let row = |(setting, setting_estimate): (usize, _)| Row {
         setting: &design.settings[setting].name,
         seeds: values(setting).flatten().count(),
-        estimate: own,
+        estimate: setting_estimate,
         percentiles: None,
-        difference: estimate(values(setting).zip(values(best)).map(|(own, other)| Some(own? - other?)))
+        difference: estimate(values(setting).zip(values(best)).map(|(value, baseline_value)| Some(value? - baseline_value?)))
             .filter(|difference| setting != best && difference.mean.is_finite()),
-        is_barred: is_barred(setting),
+        is_barred: is_disqualified(setting),
         fails_expectations: failing[setting],
         gaps: gaps[setting],
     };
     let rows: Vec<_> = estimates.into_iter().enumerate().map(row).collect();
     let is_beaten =
-        |row: &&Row| !row.may_win() || row.difference.is_some_and(|it| it.is_clear() && better.than(0.0, it.mean));
+        |row: &&Row| !row.may_win() || row.difference.is_some_and(|difference| difference.is_clear() && better.than(0.0, difference.mean));
     let may_win = rows.len() > 1 && better != Better::Neither && rows[best].may_win() && rows[best].estimate.is_some();
     let wins = may_win && rows.iter().filter(is_beaten).count() == rows.len() - 1;
-    let against = rows[best].setting;
+    let baseline = rows[best].setting;
     let is_reserved = trials.has_reserved_utilisation && key == "utilisation";
-    Comparison { figure: key, unit, better, is_reserved, against, winner: wins.then_some(against), rows }
+    Comparison { figure: key, unit, better, is_reserved, against: baseline, winner: wins.then_some(baseline), rows }
 }
 
 fn estimate(values: impl Iterator<Item = Option<f64>>) -> Option<Estimate> {
@@ -202,47 +202,47 @@ impl Row<'_> {
 }
 
 impl Conclusion<'_> {
-    /// Gives each row its percentiles over the seeds that count.
+    /// Sets each row's percentiles, computed over the seeds used.
     pub fn add_percentiles(&mut self, trials: &Trials) {
         self.has_percentiles = true;
-        for (figure, comparison) in self.comparisons.iter_mut().enumerate() {
+        for (metric_index, comparison) in self.comparisons.iter_mut().enumerate() {
             for (setting, row) in comparison.rows.iter_mut().enumerate() {
-                row.percentiles = Percentiles::new(trials.values(setting, figure, self.seeds).flatten().collect());
+                row.percentiles = Percentiles::new(trials.values(setting, metric_index, self.seeds).flatten().collect());
             }
         }
     }
 
-    /// The settings that fall short, by name, with the share of their work that they leave undone.
+    /// Returns the name of each setting that leaves too much work undone, with the undone fraction.
     pub fn shortfalls(&self) -> impl Iterator<Item = (&str, f64)> {
         let settings = self.design.settings.iter().zip(&self.shortfalls);
         settings.filter_map(|(setting, work)| Some((setting.name.as_str(), work.as_ref()?.share_undone())))
     }
 
-    /// Replaces the sweep's rows of `estimates` and `shortfalls`.
+    /// Replaces the sweep's rows in the `estimates` and `shortfalls` tables.
     pub fn save(&self, db: &mut Connection, sweep: i64) -> Result<()> {
-        let change = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
-        change.execute_batch(WORK_TABLES)?;
+        let transaction = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
+        transaction.execute_batch(WORK_TABLES)?;
         let insert =
-            |table, columns| rows::single_row_sql(&change, table, columns).map(|into| format!("INSERT INTO {into}"));
+            |table, columns| rows::single_row_sql(&transaction, table, columns).map(|into| format!("INSERT INTO {into}"));
         let add_shortfall = insert("shortfalls", 3)?;
         let add_estimate = insert("estimates", 12)?;
-        change.execute("DELETE FROM shortfalls WHERE sweep = ?", [sweep])?;
+        transaction.execute("DELETE FROM shortfalls WHERE sweep = ?", [sweep])?;
         for (setting, share) in self.shortfalls() {
-            change.execute(&add_shortfall, params![sweep, setting, share])?;
+            transaction.execute(&add_shortfall, params![sweep, setting, share])?;
         }
-        change.execute("DELETE FROM estimates WHERE sweep = ?", [sweep])?;
-        for Comparison { figure, against, winner, rows, .. } in &self.comparisons {
+        transaction.execute("DELETE FROM estimates WHERE sweep = ?", [sweep])?;
+        for Comparison { figure: metric, against: baseline, winner, rows, .. } in &self.comparisons {
             for row in rows {
                 let [mean, low, high] = numbers(row.estimate);
-                let [more, least, most] = numbers(row.difference);
+                let [difference, difference_low, difference_high] = numbers(row.difference);
                 let seeds = row.seeds as i64;
                 let wins = *winner == Some(row.setting);
-                change.execute(
+                transaction.execute(
                     &add_estimate,
-                    params![sweep, figure, row.setting, seeds, mean, low, high, against, more, least, most, wins],
+                    params![sweep, metric, row.setting, seeds, mean, low, high, baseline, difference, difference_low, difference_high, wins],
                 )?;
             }
         }
-        Ok(change.commit()?)
+        Ok(transaction.commit()?)
     }
 }

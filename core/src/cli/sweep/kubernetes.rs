@@ -1,17 +1,17 @@
-//! A sweep as an indexed Job of Kubernetes. A ConfigMap carries the plan, and each part has its database on a shared volume.
+//! Generates an indexed Kubernetes Job for a sweep. A ConfigMap carries the plan, and each part writes its own database on a shared volume.
 
 use super::plan::LoadedSweep;
 use crate::cli::memory;
 use anyhow::{Result, ensure};
 use serde_json::json;
 
-/// What the API server takes in a ConfigMap.
+/// The maximum size of a ConfigMap that the API server accepts.
 const CONFIG_BYTES: usize = 1 << 20;
-/// How often a part may fail. A pod that the cluster takes away does not count.
+/// The number of retries for each part. A pod lost to a cluster disruption does not count.
 const RETRIES: u32 = 3;
-const NOBODY: u32 = 65_534;
+/*>>NOBODY_UID*/ const NOBODY: u32 = 65_534;
 
-/// A list of both objects, in JSON.
+/// Returns the ConfigMap and the Job as a Kubernetes `List` in JSON.
 pub fn manifest(sweep: &LoadedSweep, parts: u32, image: &str, volume: &str) -> Result<String> {
     let plan = sweep.portable_plan()?;
     let key = sweep.key();
@@ -19,8 +19,7 @@ pub fn manifest(sweep: &LoadedSweep, parts: u32, image: &str, volume: &str) -> R
         plan.len() + sweep.scenario.len() < CONFIG_BYTES,
         "the scenario is too large for a ConfigMap, which holds 1 MiB"
     );
-    // A Job cannot be changed, so more seeds or other parts are another Job, with another plan. The databases are named by the
-    // key alone: its parts find the trials that are done.
+    // A Job is immutable, so a different number of seeds or parts needs a new Job and ConfigMap. The databases' names omit both numbers, so that the new Job finds the completed trials.
     let name = format!("switchyard-{key}-{}-{parts}", sweep.design.seeds);
     let metadata =
         json!({"name": name, "labels": {"app.kubernetes.io/name": "switchyard", "app.kubernetes.io/instance": key}});

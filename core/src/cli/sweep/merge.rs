@@ -1,4 +1,4 @@
-//! `switchyard merge`: the sweeps of several databases in one. A trial that several have counts once.
+//! `switchyard merge`: combines the sweeps of several databases into one. A trial that occurs in several is counted once.
 
 use super::conclusion;
 use super::trials::{self, Trials};
@@ -35,35 +35,35 @@ pub fn merge(options: &Options) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Adds the trials of a file that the database lacks.
+/// Adds to `db` the trials in `file` that it does not have yet.
 pub(super) fn merge_file(db: &mut Connection, file: &Path) -> Result<()> {
     let part = store::open(file)?;
-    let mut joined = || -> Result<()> {
+    let mut try_merge = || -> Result<()> {
         if part.query_row("SELECT count(*) > 0 FROM runs", [], |row| row.get(0))? {
             output::note(format_args!("the single runs of {} are skipped: only sweeps are merged", file.display()));
         }
         for (number, mut design, scenario) in trials::sweeps(&part)? {
-            let theirs = Trials::read(&part, number, &design)?;
-            // Of two plans that differ in their number of seeds, the larger holds.
-            let known = trials::find_sweep(db, &design, &scenario)?;
-            design = known.map(|(_, known)| known).filter(|known| known.seeds >= design.seeds).unwrap_or(design);
+            let incoming = Trials::read(&part, number, &design)?;
+            // If the two designs differ in their number of seeds, keep the larger one.
+            let existing = trials::find_sweep(db, &design, &scenario)?;
+            design = existing.map(|(_, existing)| existing).filter(|existing| existing.seeds >= design.seeds).unwrap_or(design);
             super::stored::note_other_versions(db, &design, &scenario)?;
-            let mut ours = Trials::load(db, &design, &scenario)?;
-            let mut new = Vec::new();
-            for (place, trial) in theirs.all.into_iter().enumerate().filter_map(|(place, trial)| Some((place, trial?)))
+            let mut merged = Trials::load(db, &design, &scenario)?;
+            let mut new_trials = Vec::new();
+            for (index, trial) in incoming.all.into_iter().enumerate().filter_map(|(index, trial)| Some((index, trial?)))
             {
-                match &ours.all[place] {
-                    None => new.push((place, trial)),
-                    Some(same) if same.agrees_with(&trial) => {}
+                match &merged.all[index] {
+                    None => new_trials.push((index, trial)),
+                    Some(existing_trial) if existing_trial.agrees_with(&trial) => {}
                     Some(_) => {
-                        let seed = design.seed(ours.replication_and_setting(place).0);
+                        let seed = design.seed(merged.replication_and_setting(index).0);
                         bail!("a trial with seed {seed} has a different result here: expected parts of the same build");
                     }
                 }
             }
-            ours.add(db, &design, new)?;
+            merged.add(db, &design, new_trials)?;
         }
         Ok(())
     };
-    joined().with_context(|| file.display().to_string())
+    try_merge().with_context(|| file.display().to_string())
 }

@@ -1,4 +1,4 @@
-//! The metrics of a plan: those of races, and any that `expect` accepts.
+//! The metrics that a sweep can compare: the standard ones of `switchyard race`, and any that a scenario's `expect` section accepts.
 
 use anyhow::{Result, anyhow};
 use switchyard::expect;
@@ -9,19 +9,20 @@ use switchyard::view::View;
 use switchyard::world::World;
 
 pub enum Metric {
-    Figure(&'static Figure),
-    /// By its name in `expect`.
+    /// One of the standard metrics in `FIGURES`.
+    /*>>Standard*/ Figure(&'static Figure),
+    /// A metric identified by its name in `expect`.
     Expectation(String),
 }
 
 impl Metric {
-    /// The metric of a stored key. A database may come from a version that has more of them.
-    pub fn of(key: &str) -> Self {
-        let figure = FIGURES.iter().find(|figure| figure.key == key || figure.plain_key() == key);
-        figure.map_or_else(|| Self::Expectation(key.to_owned()), Self::Figure)
+    /// Returns the metric for a stored key. Unknown keys are accepted, because the database may come from a version with more metrics.
+    /*>>from_key*/ pub fn of(key: &str) -> Self {
+        let definition = FIGURES.iter().find(|definition| definition.key == key || definition.plain_key() == key);
+        definition.map_or_else(|| Self::Expectation(key.to_owned()), Self::Figure)
     }
 
-    /// The same for a plan, whose scenario must have it.
+    /// Parses a metric name from a plan. Returns an error unless it is a standard metric or one that `scenario` provides.
     pub fn parse(name: &str, scenario: &Scenario) -> Result<Self> {
         let metric = Self::of(name);
         match (&metric, scenario.has_metric(&released_name(name))) {
@@ -35,27 +36,27 @@ impl Metric {
         }
     }
 
-    /// The key that a design stores. That of a figure is the released one, so that both spellings are the same sweep.
+    /// Returns the key stored in a sweep's design. A standard metric uses its originally released name, so that both of its spellings identify the same sweep.
     pub fn key(&self) -> &str {
         match self {
-            Self::Figure(figure) => figure.key,
+            Self::Figure(definition) => definition.key,
             Self::Expectation(name) => name,
         }
     }
 
     pub fn plain_key(&self) -> &str {
-        if let Self::Figure(figure) = self { figure.plain_key() } else { self.key() }
+        if let Self::Figure(definition) = self { definition.plain_key() } else { self.key() }
     }
 
-    /// Of an expectation's metrics, only latencies, waits and failover times are known to be better when less.
-    pub fn scale(&self) -> (Unit, Better) {
+    /// Returns the metric's unit and which direction is better. Among the `expect` metrics, only latencies, waits and failover times are known to be better when lower.
+    /*>>unit_and_direction*/ pub fn scale(&self) -> (Unit, Better) {
         let is_statistic = |name: &str| {
             [".latency.", ".turnaround.", ".wait.", ".response.", "control.failover."]
                 .iter()
-                .any(|it| name.contains(it))
+                .any(|fragment| name.contains(fragment))
         };
         match self {
-            Self::Figure(figure) => (figure.unit, figure.better),
+            Self::Figure(definition) => (definition.unit, definition.better),
             Self::Expectation(name) if is_statistic(&released_name(name)) => (Unit::Seconds, Better::Less),
             Self::Expectation(name) if expect::unit(name) == Some(expect::Unit::Seconds) => {
                 (Unit::Seconds, Better::Neither)
@@ -64,17 +65,17 @@ impl Metric {
         }
     }
 
-    /// As [`Figure::bars`].
-    pub fn bars(&self, shortfall: Option<Work>) -> bool {
+    /// Returns whether the undone work in `shortfall` disqualifies a setting from winning on this metric.
+    /*>>disqualifies*/ pub fn bars(&self, shortfall: Option<Work>) -> bool {
         match self {
-            Self::Figure(figure) => figure.bars(shortfall),
+            Self::Figure(definition) => definition.bars(shortfall),
             Self::Expectation(_) => shortfall.is_some() && self.scale().1 == Better::Less,
         }
     }
 
     pub fn value(&self, view: &View, world: &World) -> Option<f64> {
         match self {
-            Self::Figure(figure) => figure.measure(world, &view.metrics, &view.tally),
+            Self::Figure(definition) => definition.measure(world, &view.metrics, &view.tally),
             Self::Expectation(name) => expect::measured(view, world, name),
         }
     }

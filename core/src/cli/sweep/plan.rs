@@ -14,7 +14,7 @@ use switchyard::export::database::{Design, SETTINGS_MAX, Stop};
 use switchyard::race::{self, Setting};
 use switchyard::scenario::{self, RunConfig};
 
-/// The allowance for the result of a trial, and for a listed task in the scenario of a setting, in bytes.
+/// The extra memory in bytes allowed for each trial's result, and for each task listed in each setting's scenario.
 const ITEM_BYTES: u64 = 1_000;
 
 #[derive(Clone, Serialize, Deserialize)]
@@ -33,16 +33,16 @@ struct Plan {
     figures: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     stop: Option<Stop>,
-    /// The texts of script files by their names, for a plan that travels without them.
+    /// The sources of script files by file name, so that the plan can be sent to another machine without them.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     scripts: BTreeMap<String, String>,
 }
 
 pub struct LoadedSweep {
     pub design: Design,
-    /// As YAML, with what the plan sets for all.
+    /// The base scenario as YAML, with the plan's common overrides applied.
     pub scenario: String,
-    /// By setting.
+    /// The run configuration of each setting, in the order of `design.settings`.
     pub configs: Vec<RunConfig>,
     pub metrics: Vec<Metric>,
     pub notes: Vec<notes::LaneNote>,
@@ -50,15 +50,15 @@ pub struct LoadedSweep {
 }
 
 impl LoadedSweep {
-    /// `files` are put in force before what the plan sets.
-    pub fn read(file: &Path, files: &[ScriptFile], columns: &input::Columns) -> Result<Self> {
+    /// Reads the plan in `file`. The `script_files` are applied before the plan's own overrides.
+    pub fn read(file: &Path, script_files: &[ScriptFile], columns: &input::Columns) -> Result<Self> {
         let name = file.to_str().context("the plan's name is not in UTF-8")?;
         let text = input::text(name)?;
-        let read = || Self::of(scenario::from_text(&text)?, file.parent().unwrap_or(Path::new("")), files, columns);
+        let read = || Self::of(scenario::from_text(&text)?, file.parent().unwrap_or(Path::new("")), script_files, columns);
         read().with_context(|| name.to_owned())
     }
 
-    /// The plan for another machine, which has the scenario beside it as `scenario.yaml`.
+    /// Returns the plan serialised for another machine, where the scenario must be next to it as `scenario.yaml`.
     pub fn portable_plan(&self) -> Result<String> {
         let title = self.design.title.clone();
         let scenario = "scenario.yaml".to_owned();
@@ -69,10 +69,10 @@ impl LoadedSweep {
         self.design.identity(&self.scenario)
     }
 
-    fn of(mut plan: Plan, folder: &Path, files: &[ScriptFile], columns: &input::Columns) -> Result<Self> {
+    /*>>from_plan*/ fn of(mut plan: Plan, folder: &Path, script_files: &[ScriptFile], columns: &input::Columns) -> Result<Self> {
         ensure!(plan.version == 1, "version: this program reads plans of version 1, not {}", plan.version);
-        let beside = folder.join(&plan.scenario);
-        let source = beside.to_str().filter(|_| beside.is_file()).unwrap_or(&plan.scenario);
+        let relative_path = folder.join(&plan.scenario);
+        let source = relative_path.to_str().filter(|_| relative_path.is_file()).unwrap_or(&plan.scenario);
         let mut read = |name: &str| {
             if let Some(text) = plan.scripts.get(name) {
                 return Ok(text.clone());
@@ -86,10 +86,10 @@ impl LoadedSweep {
         // The design has the scripts' texts, so an edited script starts a new sweep.
         let mut settings = settings(&plan.vary).context("vary")?;
         settings.iter_mut().try_for_each(|setting| scripts::inline_script_files(setting, &mut read)).context("vary")?;
-        let sets: Vec<_> = files.iter().flat_map(ScriptFile::pairs).chain(pairs(&common)).collect();
+        let overrides: Vec<_> = script_files.iter().flat_map(ScriptFile::pairs).chain(pairs(&common)).collect();
         let input::LoadedScenario { config: base, mut notes, .. } =
-            columns.scenario(source, &sets).context("scenario")?;
-        let title = [&plan.title, &base.scenario.title].into_iter().find(|it| !it.is_empty()).unwrap_or(&plan.scenario);
+            columns.scenario(source, &overrides).context("scenario")?;
+        let title = [&plan.title, &base.scenario.title].into_iter().find(|title| !title.is_empty()).unwrap_or(&plan.scenario);
         let keys: Vec<_> = plan.figures.iter().map(|name| Metric::of(name).key().to_owned()).collect();
         let design = Design {
             title: title.clone(),
@@ -104,63 +104,63 @@ impl LoadedSweep {
         let tasks: usize = base.scenario.workload.iter().map(|source| source.tasks.len()).sum();
         memory::allow_extra_bytes((design.trials() as u64 + design.settings.len() as u64 * tasks as u64) * ITEM_BYTES);
         let metrics = design.figures.iter().map(|key| Metric::parse(key, &base.scenario)).collect::<Result<_>>()?;
-        let under = |setting: &Setting| config_for(&base, setting).with_context(|| format!("vary: {}", setting.name));
-        let configs = design.settings.iter().map(under).collect::<Result<Vec<_>>>()?;
+        let configure = |setting: &Setting| config_for(&base, setting).with_context(|| format!("vary: {}", setting.name));
+        let configs = design.settings.iter().map(configure).collect::<Result<Vec<_>>>()?;
         let scenarios = configs.iter().map(|config| &config.scenario);
-        notes.extend(scripts::unused_notes(files, scenarios.clone()));
+        notes.extend(scripts::unused_notes(script_files, scenarios.clone()));
         notes.extend(scripts::silenced_note(scenarios));
         let notes = notes::report_lane_notes(&notes, design.settings.iter().map(|setting| &setting.name).zip(&configs));
         Ok(Self { design, scenario: base.to_yaml(), configs, metrics, notes, plan })
     }
 }
 
-/// The values of a path: a list, in which `5..9` stands for its numbers, or such a range alone.
-fn values(written: &Value) -> Option<Vec<Value>> {
+/// Expands the values of one varied field: either a range such as `5..9`, or a list that may contain such ranges.
+fn values(spec: &Value) -> Option<Vec<Value>> {
     let range =
-        |value: &Value| Some(race::expand_range(value.as_str()?)?.iter().filter_map(|it| it.parse().ok()).collect());
+        |value: &Value| Some(race::expand_range(value.as_str()?)?.iter().filter_map(|number| number.parse().ok()).collect());
     let list =
-        || Some(written.as_array()?.iter().flat_map(|it| range(it).unwrap_or_else(|| vec![it.clone()])).collect());
-    range(written).or_else(list)
+        || Some(spec.as_array()?.iter().flat_map(|element| range(element).unwrap_or_else(|| vec![element.clone()])).collect());
+    range(spec).or_else(list)
 }
 
-/// Every combination, the last path changing fastest.
+/// Returns every combination of the values in `vary`, with the last field changing fastest.
 fn settings(vary: &Ordered<Value>) -> Result<Vec<Setting>> {
-    let axis = |(path, written): &(String, Value)| {
-        values(written).with_context(|| format!("{path}: expected a list of values, or a range such as 5..9"))
+    let axis = |(path, spec): &(String, Value)| {
+        values(spec).with_context(|| format!("{path}: expected a list of values, or a range such as 5..9"))
     };
     let axes = vary.0.iter().map(axis).collect::<Result<Vec<_>>>()?;
-    let mut all = vec![Vec::new()];
+    let mut combinations = vec![Vec::new()];
     for ((path, _), values) in vary.0.iter().zip(&axes) {
         ensure!(path != "seed", "every setting runs under the same seeds: the first is `seed` under `set`");
-        let count = all.len() * values.len();
+        let count = combinations.len() * values.len();
         ensure!(
             (1..=SETTINGS_MAX).contains(&count),
             "{path}: expected 1 to {SETTINGS_MAX} settings in all, not {count}"
         );
-        all = all
+        combinations = combinations
             .iter()
-            .flat_map(|sets| values.iter().map(move |value| [&sets[..], &[(path, value)]].concat()))
+            .flat_map(|overrides| values.iter().map(move |value| [&overrides[..], &[(path, value)]].concat()))
             .collect();
     }
-    let settings = all.into_iter().map(|sets| setting(sets.into_iter())).collect::<Result<Vec<_>>>()?;
+    let settings = combinations.into_iter().map(|overrides| setting(overrides.into_iter())).collect::<Result<Vec<_>>>()?;
     let mut names = BTreeSet::new();
-    if let Some(twice) = settings.iter().find(|setting| !names.insert(&setting.name)) {
-        bail!("{} occurs twice", twice.name);
+    if let Some(duplicate) = settings.iter().find(|setting| !names.insert(&setting.name)) {
+        bail!("{} occurs twice", duplicate.name);
     }
     Ok(settings)
 }
 
-/// Paths and names are those of a race's lanes.
-fn setting<'a>(sets: impl Iterator<Item = (&'a String, &'a Value)>) -> Result<Setting> {
-    let sets: Vec<_> = sets.map(|(path, value)| format!("{path}={value}")).collect();
-    race::setting(&if sets.is_empty() { "as-is".to_owned() } else { sets.join(",") }).map_err(anyhow::Error::msg)
+/// Builds a setting from field paths and values, with the same path syntax and naming as `switchyard race`.
+fn setting<'a>(overrides: impl Iterator<Item = (&'a String, &'a Value)>) -> Result<Setting> {
+    let overrides: Vec<_> = overrides.map(|(path, value)| format!("{path}={value}")).collect();
+    race::setting(&if overrides.is_empty() { "as-is".to_owned() } else { overrides.join(",") }).map_err(anyhow::Error::msg)
 }
 
 fn pairs(setting: &Setting) -> Vec<(&str, &str)> {
     setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect()
 }
 
-/// As in a race, the script does not replace a policy that the setting is about.
+/// Returns `base` with `setting` applied. As in `switchyard race`, the scenario's scripted events may not replace a policy that the setting chooses.
 fn config_for(base: &RunConfig, setting: &Setting) -> Result<RunConfig> {
     let mut config = if setting.sets.is_empty() { base.clone() } else { base.clone().changed(&pairs(setting))? };
     let scenario = &mut config.scenario;
@@ -172,7 +172,7 @@ fn config_for(base: &RunConfig, setting: &Setting) -> Result<RunConfig> {
     Ok(config)
 }
 
-/// A map in the order in which it is written.
+/// A map that preserves the order of its entries in the file.
 #[derive(Clone, Default)]
 struct Ordered<T>(Vec<(String, T)>);
 

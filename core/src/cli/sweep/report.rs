@@ -16,15 +16,15 @@ pub fn text(conclusion: &Conclusion) -> String {
             let note = row_note(row, conclusion.seeds);
             [row.setting.to_owned(), row.seeds.to_string(), spread(row.estimate), spread(row.difference), note]
         };
-        let head = ["setting", "seeds", "mean", &format!("against {}", comparison.against), ""];
-        text += &format!("\n{}\n{}", headline(comparison), output::table(head, comparison.rows.iter().map(line)));
+        let header = ["setting", "seeds", "mean", &format!("against {}", comparison.against), ""];
+        text += &format!("\n{}\n{}", headline(comparison), output::table(header, comparison.rows.iter().map(line)));
         if conclusion.has_percentiles {
             text += &format!("\n{}", percentile_table(comparison));
         }
     }
-    let undone = shortfall_notes(conclusion);
-    if !undone.is_empty() {
-        text += &format!("\n{}\n", undone.join("\n"));
+    let notes = shortfall_notes(conclusion);
+    if !notes.is_empty() {
+        text += &format!("\n{}\n", notes.join("\n"));
     }
     if conclusion.unmet > 0 {
         text += &format!("\nThe scenario's expectations are unmet in {} trials.\n", conclusion.unmet);
@@ -32,7 +32,7 @@ pub fn text(conclusion: &Conclusion) -> String {
     text + &expectation_lines(conclusion)
 }
 
-/// Returns why `row` cannot win, or that its difference is not significant. `seeds` is the number of seeds that count.
+/// Returns a note that explains why `row` cannot win, or that its difference is not significant. `seeds` is the number of seeds used.
 fn row_note(row: &Row, seeds: usize) -> String {
     match row.difference {
         _ if row.gaps.infinite > 0 => format!("infinite with {} of {seeds} seeds", row.gaps.infinite),
@@ -54,22 +54,24 @@ fn percentile_table(comparison: &Comparison) -> String {
     output::table(["setting", median, p99, max], comparison.rows.iter().map(line))
 }
 
-/// The settings that meet the expectations, and those that do so under some seeds only.
+/// Returns lines that list the settings that meet the expectations with every seed, and those that do so with only some.
 fn expectation_lines(Conclusion { design, seeds, met, .. }: &Conclusion) -> String {
     let settings = || design.settings.iter().map(|setting| setting.name.as_str()).zip(met);
     let always: Vec<_> = settings().filter(|(_, met)| *met == seeds).map(|(name, _)| name).collect();
     let sometimes = settings().filter(|(_, met)| (1..*seeds).contains(met));
-    let doubts = sometimes
+    let borderline_lines = sometimes
         .map(|(name, met)| format!("{name} meets them with {met} of {seeds} seeds, so it is too close to call.\n"));
-    let first = match always.is_empty() {
-        _ if met.is_empty() => String::new(),
-        true => "No setting meets them with every seed.\n".to_owned(),
-        false => format!("These meet them with every seed: {}.\n", always.join(", ")),
-    };
-    [first].into_iter().chain(doubts).collect()
+    let first = if met.is_empty() {
+String::new()
+} else if always.is_empty() {
+"No setting meets them with every seed.\n".to_owned()
+} else {
+format!("These meet them with every seed: {}.\n", always.join(", "))
+};
+    [first].into_iter().chain(borderline_lines).collect()
 }
 
-/// A sentence for each setting that falls short.
+/// Returns a sentence for each setting that leaves too much work undone.
 pub fn shortfall_notes(conclusion: &Conclusion) -> Vec<String> {
     let describe = |(setting, share): (&str, f64)| {
         format!("{setting} leaves {:.1} % of its work undone, so it cannot win on times or cost.", share * 100.0)
@@ -77,7 +79,7 @@ pub fn shortfall_notes(conclusion: &Conclusion) -> Vec<String> {
     conclusion.shortfalls().map(describe).collect()
 }
 
-/// What made the result.
+/// Returns a line with the seeds, the confidence level and the program version behind the result.
 pub fn provenance_line(Conclusion { design, seeds, .. }: &Conclusion) -> String {
     let stopped = match design.stop.filter(|_| *seeds < design.seeds as usize) {
         Some(stop) => format!(" (enough for intervals within {} of their means)", stop.within),
@@ -104,25 +106,25 @@ pub fn headline(comparison: &Comparison) -> String {
     format!("{}{unit}{verdict}", Metric::of(comparison.figure).plain_key())
 }
 
-/// If a setting falls short, a last column `undone` has how much of its work, 0 to 1.
+/// Returns CSV with a row for each metric and setting. If any setting leaves too much work undone, a final `undone` column holds that fraction, from 0 to 1.
 pub fn csv(conclusion: &Conclusion) -> Result<String> {
     let mut csv = csv::Writer::from_writer(Vec::new());
-    let head = "figure,setting,seeds,mean,low,high,against,difference,difference_low,difference_high,winner";
+    let header = "figure,setting,seeds,mean,low,high,against,difference,difference_low,difference_high,winner";
     let has_undone = conclusion.shortfalls().next().is_some();
     let percentile_names = Percentiles::NAMES.into_iter().filter(|_| conclusion.has_percentiles);
-    csv.write_record(head.split(',').chain(percentile_names).chain(has_undone.then_some("undone")))?;
-    for Comparison { figure, against, winner, rows, .. } in &conclusion.comparisons {
+    csv.write_record(header.split(',').chain(percentile_names).chain(has_undone.then_some("undone")))?;
+    for Comparison { figure: metric, against: baseline, winner, rows, .. } in &conclusion.comparisons {
         for (Row { setting, seeds, estimate, percentiles, difference, .. }, shortfall) in
             rows.iter().zip(&conclusion.shortfalls)
         {
             let wins = *winner == Some(setting);
-            let [figure, setting, against] = [figure, setting, against].map(|text| text_cell(text));
+            let [metric, setting, baseline] = [metric, setting, baseline].map(|text| text_cell(text));
             let mut extra = Vec::new();
             if conclusion.has_percentiles {
                 extra.extend(Percentiles::values(*percentiles));
             }
             extra.extend(has_undone.then(|| shortfall.map(Work::share_undone)));
-            csv.serialize((figure, setting, seeds, numbers(*estimate), against, numbers(*difference), wins, extra))?;
+            csv.serialize((metric, setting, seeds, numbers(*estimate), baseline, numbers(*difference), wins, extra))?;
         }
     }
     Ok(String::from_utf8(csv.into_inner()?)?)
@@ -130,10 +132,10 @@ pub fn csv(conclusion: &Conclusion) -> Result<String> {
 
 pub fn trials_csv(Conclusion { design, seeds, .. }: &Conclusion, trials: &Trials) -> Result<String> {
     let mut csv = csv::WriterBuilder::new().has_headers(false).from_writer(Vec::new());
-    let figures = design.figures.iter().map(String::as_str);
-    csv.write_record(["setting", "seed", "fingerprint", "unmet"].into_iter().chain(figures))?;
-    for (place, trial) in trials.all[..seeds * design.settings.len()].iter().flatten().enumerate() {
-        let (replication, setting) = trials.replication_and_setting(place);
+    let metrics = design.figures.iter().map(String::as_str);
+    csv.write_record(["setting", "seed", "fingerprint", "unmet"].into_iter().chain(metrics))?;
+    for (index, trial) in trials.all[..seeds * design.settings.len()].iter().flatten().enumerate() {
+        let (replication, setting) = trials.replication_and_setting(index);
         let name = &design.settings[setting].name;
         let fingerprint = format!("{:016x}", trial.fingerprint);
         let unmet = trial.unmet_claims.as_deref().map(text_cell);

@@ -1,6 +1,6 @@
-//! A sweep as a job array of Slurm. Each call takes the next step: it submits, tells that the array runs, or gathers.
+//! Runs a sweep as a Slurm job array. Each invocation takes the next step: it submits the array, reports that it is still running, or merges its results.
 //!
-//! Each part has a database of its own, which is read only while no part runs: SQLite's log does not work across hosts.
+//! Each part has a separate database, which is read only while no part is running, because SQLite's write-ahead log does not work across hosts.
 
 mod array;
 
@@ -16,15 +16,15 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-/// True when the database has all trials.
+/// Merges finished parts and submits missing ones. Returns whether `db` has all the trials needed.
 pub(super) fn advance_job(sweep: &LoadedSweep, db: &mut Connection, options: &Options) -> Result<bool> {
     let folder = std::path::absolute(options.database().with_extension("parts"))?.join(sweep.key());
     fs::create_dir_all(&folder).with_context(|| format!("{} cannot be made", folder.display()))?;
     let name = format!("switchyard-{}", sweep.key());
-    let mut ended = None;
+    let mut previous_job = None;
     if !options.dry_run {
-        ended = Submitted::read(&folder);
-        let queued = array::count_queued_parts(&name, ended.as_ref())?;
+        previous_job = Submitted::read(&folder);
+        let queued = array::count_queued_parts(&name, previous_job.as_ref())?;
         if queued > 0 {
             output::eprint_line(format_args!("{queued} parts of {name} wait or run: call this again later"));
             return Ok(false);
@@ -36,19 +36,19 @@ pub(super) fn advance_job(sweep: &LoadedSweep, db: &mut Connection, options: &Op
     if StoppingRule::new(&sweep.design).sufficient_seeds(&trials).is_some() {
         return Ok(true);
     }
-    let missing = (0..trials.all.len()).filter(|place| trials.all[*place].is_none());
+    let missing = (0..trials.all.len()).filter(|index| trials.all[*index].is_none());
     let parts: BTreeSet<_> =
-        missing.map(|place| trials.replication_and_setting(place).0 % options.parts as usize + 1).collect();
+        missing.map(|index| trials.replication_and_setting(index).0 % options.parts as usize + 1).collect();
     let array = ranges(&parts);
-    let cut = (sweep.design.seeds, options.parts);
-    if let Some(ended) = ended.filter(|ended| ended.cut == cut) {
-        let failed = format!("parts {array} of job {} ended unfinished: {}", ended.job, log(&folder, &parts));
-        // A call in a loop would submit for ever what cannot succeed.
+    let partitioning = (sweep.design.seeds, options.parts);
+    if let Some(previous_job) = previous_job.filter(|previous_job| previous_job.cut == partitioning) {
+        let failure_message = format!("parts {array} of job {} ended unfinished: {}", previous_job.job, log(&folder, &parts));
+        // Fail if the job made no progress. Otherwise a polling loop would resubmit a failing job forever.
         ensure!(
-            trials.completed_count() != ended.trials,
-            "{failed}\nthe job added no trial, so only the next call submits them again"
+            trials.completed_count() != previous_job.trials,
+            "{failure_message}\nthe job added no trial, so only the next call submits them again"
         );
-        output::note(failed);
+        output::note(failure_message);
     }
     output::write(Some(&folder.join("scenario.yaml")), &sweep.scenario)?;
     output::write(Some(&folder.join("plan.yaml")), &sweep.portable_plan()?)?;
@@ -59,7 +59,7 @@ pub(super) fn advance_job(sweep: &LoadedSweep, db: &mut Connection, options: &Op
     } else {
         let job = array::submit(&file, &folder)?;
         output::eprint_line(format_args!("submitted parts {array} as job {job}: call this again when it has ended"));
-        Submitted { job, cut, trials: trials.completed_count() }.write(&folder)?;
+        Submitted { job, cut: partitioning, trials: trials.completed_count() }.write(&folder)?;
     }
     Ok(false)
 }
@@ -67,15 +67,15 @@ pub(super) fn advance_job(sweep: &LoadedSweep, db: &mut Connection, options: &Op
 fn merge_parts(db: &mut Connection, folder: &Path) -> Result<()> {
     for entry in fs::read_dir(folder)? {
         let file = entry?.path();
-        if file.extension().is_some_and(|ending| ending == "db") {
+        if file.extension().is_some_and(|extension| extension == "db") {
             merge::merge_file(db, &file)?;
         }
     }
     Ok(())
 }
 
-/// The log of the first of these parts, with its last line.
-fn log(folder: &Path, parts: &BTreeSet<usize>) -> String {
+/// Returns a message with the path and last line of the log of the first of `parts`.
+/*>>describe_log*/ fn log(folder: &Path, parts: &BTreeSet<usize>) -> String {
     let file = folder.join(format!("part-{}.log", parts.first().unwrap_or(&1)));
     let text = fs::read(&file).unwrap_or_default();
     match String::from_utf8_lossy(&text).trim_end().lines().next_back() {
@@ -86,7 +86,7 @@ fn log(folder: &Path, parts: &BTreeSet<usize>) -> String {
 
 fn script(name: &str, array: &str, parts: u32, folder: &Path) -> Result<String> {
     let limit = memory::limit_flag().map(|flag| format!(" {flag}")).unwrap_or_default();
-    // Slurm takes the whole path of the output for a pattern, the folder included. Its own log has the reason of a kill, too.
+    // Slurm expands patterns in the whole output path, including the folder, so redirect in the shell if the folder has special characters. Otherwise prefer Slurm's log, which also records why a job was killed.
     let (output, redirection) = if folder.to_string_lossy().contains(['%', '\\']) {
         ("/dev/null", r#" >>"part-$SLURM_ARRAY_TASK_ID.log" 2>&1"#)
     } else {
@@ -107,7 +107,7 @@ exec {program} sweep plan.yaml --part "$SLURM_ARRAY_TASK_ID/{parts}" --threads "
     ))
 }
 
-/// Such as `1-3,7`.
+/// Formats `numbers` as a list of ranges, such as `1-3,7`.
 fn ranges(numbers: &BTreeSet<usize>) -> String {
     let numbers: Vec<_> = numbers.iter().collect();
     let range = |run: &[&usize]| match run {
@@ -117,7 +117,7 @@ fn ranges(numbers: &BTreeSet<usize>) -> String {
     numbers.chunk_by(|a, b| **a + 1 == **b).map(range).collect::<Vec<_>>().join(",")
 }
 
-/// One word for the shell.
+/// Quotes `path` as a single shell word.
 fn quoted(path: &Path) -> Result<String> {
     let text = path.to_str().with_context(|| format!("{} is not in UTF-8", path.display()))?;
     Ok(format!("'{}'", text.replace('\'', r"'\''")))

@@ -1,4 +1,4 @@
-//! The sweeps that a database keeps, as `show` and `merge` print them.
+//! Lists and formats the sweeps stored in a database, for `switchyard show` and `switchyard merge`.
 
 use super::trials::{self, Trials};
 use super::{conclusion, report};
@@ -19,31 +19,30 @@ pub struct StoredSweep {
 }
 
 pub fn list(db: &Connection) -> Result<Vec<StoredSweep>> {
-    let mut all = Vec::new();
+    let mut sweeps = Vec::new();
     for (sweep, design, _) in trials::sweeps(db)? {
         let trials = Trials::read(db, sweep, &design)?;
         let state = if conclusion::of(&design, &trials).is_some() { "finished" } else { "unfinished" };
         let trials = trials.completed_count();
         let planned = design.trials();
-        all.push(StoredSweep { sweep, title: design.title, version: design.version, state, trials, planned });
+        sweeps.push(StoredSweep { sweep, title: design.title, version: design.version, state, trials, planned });
     }
-    Ok(all)
+    Ok(sweeps)
 }
 
-/// Empty when there is no sweep.
+/// Returns a text table of the sweeps in `db`, or an empty string if there are none.
 pub fn table(db: &Connection) -> Result<String> {
     let line = |StoredSweep { sweep, title, version, state, trials, planned }| {
         let title = if version == env!("CARGO_PKG_VERSION") { title } else { format!("{title} (version {version})") };
         [sweep.to_string(), state.to_owned(), format!("{trials} of {planned}"), title]
     };
     Ok(match list(db)? {
-        all if all.is_empty() => String::new(),
-        all => output::table(["sweep", "state", "trials", "title"], all.into_iter().map(line)),
+        sweeps if sweeps.is_empty() => String::new(),
+        sweeps => output::table(["sweep", "state", "trials", "title"], sweeps.into_iter().map(line)),
     })
 }
 
-/// Tells of the sweeps that differ from this one only in the program's version. Results may differ between versions, so their
-/// trials are not used.
+/// Prints a note for each stored sweep that differs from `design` only in the program version. Its trials are not reused, because results may differ between versions.
 pub(super) fn note_other_versions(db: &Connection, design: &Design, scenario: &str) -> Result<()> {
     for (number, mut other, text) in trials::sweeps(db)? {
         let version = std::mem::replace(&mut other.version, design.version.clone());
@@ -61,8 +60,8 @@ pub fn result(db: &Connection, number: u32, as_json: bool, with_percentiles: boo
     let found = trials::sweeps(db)?.into_iter().find(|(sweep, ..)| *sweep == i64::from(number));
     let (sweep, design, _) = found.context("there is no such sweep")?;
     let trials = Trials::read(db, sweep, &design)?;
-    let lacking = || format!("it has {} of {} trials", trials.completed_count(), design.trials());
-    let mut conclusion = conclusion::of(&design, &trials).with_context(lacking)?;
+    let incomplete_message = || format!("it has {} of {} trials", trials.completed_count(), design.trials());
+    let mut conclusion = conclusion::of(&design, &trials).with_context(incomplete_message)?;
     if with_percentiles {
         conclusion.add_percentiles(&trials);
     }

@@ -6,21 +6,20 @@ use rusqlite::{Connection, TransactionBehavior, params};
 use switchyard::export::database::{Design, WORK_TABLES};
 use switchyard::race::Work;
 
-/// What came of one setting under one seed.
+/// The result of running one setting with one seed.
 #[derive(Clone)]
 pub struct Trial {
     pub fingerprint: u64,
-    /// The claims that do not hold.
-    pub unmet_claims: Option<String>,
-    /// By figure.
+    /// A description of the unmet expectations, if any.
+    /*>>unmet_expectations*/ pub unmet_claims: Option<String>,
+    /// The value of each metric, in the design's order.
     pub values: Vec<Option<f64>>,
-    /// `None` for a trial that a program without `trial_work` has kept.
+    /// The totals of offered and undone work, or `None` if the trial was stored by a version without the `trial_work` table.
     pub work: Option<Work>,
 }
 
 impl Trial {
-    /// True when both can be the same run. Its work follows from the run, and only one of them may have it.
-    /// The wording of unmet expectations differs between versions.
+    /// Returns whether both trials could be the same run. `work` is ignored, because it follows from the run and one trial may lack it. The wording of unmet expectations is ignored, because it differs between versions.
     pub fn agrees_with(&self, other: &Self) -> bool {
         (self.fingerprint, self.unmet_claims.is_some(), &self.values)
             == (other.fingerprint, other.unmet_claims.is_some(), &other.values)
@@ -30,16 +29,16 @@ impl Trial {
 pub struct Trials {
     /// The sweep's number in the database.
     pub sweep_number: i64,
-    /// True when the utilisation is a figure, and counts what containers reserve.
+    /// Whether utilisation is among the metrics and includes the CPU reserved by containers.
     pub has_reserved_utilisation: bool,
-    /// Its key. A number goes to another sweep after a deletion.
+    /// The sweep's key. It identifies the sweep even if `sweep_number` is reused after a deletion.
     key: String,
-    settings: usize,
-    /// By seed, then by setting.
+    /*>>setting_count*/ settings: usize,
+    /// The trials ordered by seed and then by setting, with `None` for those not yet run.
     pub all: Vec<Option<Trial>>,
 }
 
-/// The number, the design and the scenario of each sweep.
+/// Returns the number, design and scenario of each sweep in `db`.
 pub fn sweeps(db: &Connection) -> Result<Vec<(i64, Design, String)>> {
     let mut query = db.prepare("SELECT sweep, design, scenario FROM sweeps ORDER BY sweep")?;
     let read = |row: rusqlite::Result<(i64, String, String)>| {
@@ -51,7 +50,7 @@ pub fn sweeps(db: &Connection) -> Result<Vec<(i64, Design, String)>> {
     query.query_map([], |row| row.try_into())?.map(read).collect()
 }
 
-/// The number and the design of the stored sweep whose trials count for this one.
+/// Returns the number and design of the stored sweep whose trials can be reused for `design` and `scenario`.
 pub fn find_sweep(db: &Connection, design: &Design, scenario: &str) -> Result<Option<(i64, Design)>> {
     let identity = design.identity(scenario);
     let found = sweeps(db)?.into_iter().find(|(_, other, text)| other.identity(text) == identity);
@@ -59,46 +58,46 @@ pub fn find_sweep(db: &Connection, design: &Design, scenario: &str) -> Result<Op
 }
 
 impl Trials {
-    /// Those that the database has of a sweep, which is entered there with this design.
+    /// Inserts the sweep into `db`, or updates its design, and returns its stored trials.
     pub fn load(db: &mut Connection, design: &Design, scenario: &str) -> Result<Self> {
-        let change = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
-        let into = rows::single_row_sql(&change, "sweeps", 4)?;
-        let sweep = match find_sweep(&change, design, scenario)? {
+        let transaction = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
+        let insert_target = rows::single_row_sql(&transaction, "sweeps", 4)?;
+        let sweep = match find_sweep(&transaction, design, scenario)? {
             Some((number, _)) => number,
-            None => RowOwner::Sweep.next_number(&change)?,
+            None => RowOwner::Sweep.next_number(&transaction)?,
         };
-        change.execute(
-            &format!("INSERT INTO {into} ON CONFLICT (sweep) DO UPDATE SET design = excluded.design"),
+        transaction.execute(
+            &format!("INSERT INTO {insert_target} ON CONFLICT (sweep) DO UPDATE SET design = excluded.design"),
             params![sweep, design.key(scenario), serde_json::to_string(design)?, scenario],
         )?;
-        change.commit()?;
+        transaction.commit()?;
         Self::read(db, sweep, design)
     }
 
     pub fn read(db: &Connection, sweep_number: i64, design: &Design) -> Result<Self> {
-        let settings = design.settings.len();
-        let figures = design.figures.len();
+        let setting_count = design.settings.len();
+        let metric_count = design.figures.len();
         let mut all = vec![None; design.trials()];
         let mut query = db.prepare(
             "SELECT replication, setting, figure, value, fingerprint, unmet
              FROM trial_rows JOIN trial_values USING (sweep, replication, setting) WHERE sweep = ? AND replication < ?",
         )?;
         for row in query.query_map(params![sweep_number, design.seeds], |row| row.try_into())? {
-            let (replication, setting, figure, value, fingerprint, unmet_claims): (u32, u16, u16, _, String, _) = row?;
+            let (replication, setting, metric_index, value, fingerprint, unmet_expectations): (u32, u16, u16, _, String, _) = row?;
             let setting = usize::from(setting);
-            let figure = usize::from(figure);
+            let metric_index = usize::from(metric_index);
             ensure!(
-                setting < settings && figure < figures,
+                setting < setting_count && metric_index < metric_count,
                 "sweep {sweep_number} has a trial that is not in its design"
             );
             let fingerprint = u64::from_str_radix(&fingerprint, 16).context("a trial's fingerprint")?;
-            let empty = || Trial { fingerprint, unmet_claims, values: vec![None; figures], work: None };
-            all[replication as usize * settings + setting].get_or_insert_with(empty).values[figure] = value;
+            let empty = || Trial { fingerprint, unmet_claims: unmet_expectations, values: vec![None; metric_count], work: None };
+            all[replication as usize * setting_count + setting].get_or_insert_with(empty).values[metric_index] = value;
         }
         let (key, scenario): (_, String) =
             db.query_row("SELECT key, scenario FROM sweeps WHERE sweep = ?", [sweep_number], |row| row.try_into())?;
         let has_reserved_utilisation = design.has_reserved_utilisation(&scenario);
-        let mut trials = Self { sweep_number, has_reserved_utilisation, key, settings, all };
+        let mut trials = Self { sweep_number, has_reserved_utilisation, key, settings: setting_count, all };
         if db.table_exists(None, "trial_work")? {
             trials.read_work(db)?;
         }
@@ -111,9 +110,9 @@ impl Trials {
              FROM trial_work WHERE sweep = ? AND setting < ?",
         )?;
         for row in query.query_map([self.sweep_number, self.settings as i64], |row| row.try_into())? {
-            let (replication, setting, offered, undone, in_flight, stuck, busy): (u32, u16, _, _, _, _, _) = row?;
+            let (replication, setting, offered, undone, in_flight, stuck, utilisation): (u32, u16, _, _, _, _, _) = row?;
             if let Some(Some(trial)) = self.all.get_mut(replication as usize * self.settings + usize::from(setting)) {
-                trial.work = Some(Work::new([offered, undone, in_flight, stuck, busy]));
+                trial.work = Some(Work::new([offered, undone, in_flight, stuck, utilisation]));
             }
         }
         Ok(())
@@ -123,43 +122,43 @@ impl Trials {
         self.all.iter().flatten().count()
     }
 
-    /// The replication and the setting at a place.
-    pub fn replication_and_setting(&self, place: usize) -> (usize, usize) {
-        (place / self.settings, place % self.settings)
+    /// Returns the replication (seed index) and the setting index of the trial at `index` in `all`.
+    pub fn replication_and_setting(&self, index: usize) -> (usize, usize) {
+        (index / self.settings, index % self.settings)
     }
 
-    /// A figure of a setting under each of the first seeds.
-    pub fn values(&self, setting: usize, figure: usize, seeds: usize) -> impl Iterator<Item = Option<f64>> {
-        self.all[setting..].iter().step_by(self.settings).take(seeds).map(move |trial| trial.as_ref()?.values[figure])
+    /// Returns one metric's values for `setting` over the first `seeds` seeds.
+    pub fn values(&self, setting: usize, metric_index: usize, seeds: usize) -> impl Iterator<Item = Option<f64>> {
+        self.all[setting..].iter().step_by(self.settings).take(seeds).map(move |trial| trial.as_ref()?.values[metric_index])
     }
 
-    /// Under how many of the first seeds a setting meets the expectations.
+    /// Returns the number of seeds, among the first `seeds`, with which `setting` meets the expectations.
     pub fn met_count(&self, setting: usize, seeds: usize) -> usize {
         let trials = self.all[setting..].iter().step_by(self.settings).take(seeds).flatten();
         trials.filter(|trial| trial.unmet_claims.is_none()).count()
     }
 
-    /// The mean work of a setting under those of the first seeds that have it.
+    /// Returns the mean work totals of `setting` over the first `seeds` seeds, skipping trials without them.
     pub fn mean_work(&self, setting: usize, seeds: usize) -> Work {
         let trials = self.all[setting..].iter().step_by(self.settings).take(seeds);
         Work::mean(&trials.filter_map(|trial| trial.as_ref()?.work).collect::<Vec<_>>())
     }
 
-    /// Keeps trials by their places, in one transaction. One that another process has kept meanwhile stays as it is.
-    pub fn add(&mut self, db: &mut Connection, design: &Design, new: Vec<(usize, Trial)>) -> Result<()> {
-        let change = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
-        let is_kept = change
+    /// Stores `new_trials`, each paired with its index in `all`, in one transaction. A trial that another process has stored meanwhile is left unchanged in the database.
+    pub fn add(&mut self, db: &mut Connection, design: &Design, new_trials: Vec<(usize, Trial)>) -> Result<()> {
+        let transaction = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
+        let sweep_exists = transaction
             .prepare_cached("SELECT 1 FROM sweeps WHERE sweep = ? AND key = ?")?
             .exists(params![self.sweep_number, self.key])?;
-        ensure!(is_kept, "sweep {} was deleted meanwhile", self.sweep_number);
-        change.execute_batch(WORK_TABLES)?;
+        ensure!(sweep_exists, "sweep {} was deleted meanwhile", self.sweep_number);
+        transaction.execute_batch(WORK_TABLES)?;
         let insert = |table, columns| {
-            change.prepare_cached(&format!("INSERT OR IGNORE INTO {}", rows::single_row_sql(&change, table, columns)?))
+            transaction.prepare_cached(&format!("INSERT OR IGNORE INTO {}", rows::single_row_sql(&transaction, table, columns)?))
         };
         let mut inserts = [insert("trial_rows", 6)?, insert("trial_values", 5)?, insert("trial_work", 8)?];
         let [add_trial, add_value, add_work] = &mut inserts;
-        for (place, trial) in new {
-            let (replication, setting) = self.replication_and_setting(place);
+        for (index, trial) in new_trials {
+            let (replication, setting) = self.replication_and_setting(index);
             let seed = design.seed(replication).to_string();
             let fingerprint = format!("{:016x}", trial.fingerprint);
             let replication = replication as i64;
@@ -172,10 +171,10 @@ impl Trials {
                 fingerprint,
                 trial.unmet_claims
             ])?;
-            for (figure, value) in (0_u32..).zip(&trial.values) {
-                add_value.execute(params![self.sweep_number, replication, setting, figure, value])?;
+            for (metric_index, value) in (0_u32..).zip(&trial.values) {
+                add_value.execute(params![self.sweep_number, replication, setting, metric_index, value])?;
             }
-            if let Some([offered, undone, in_flight, stuck, busy]) = trial.work.map(Work::numbers) {
+            if let Some([offered, undone, in_flight, stuck, utilisation]) = trial.work.map(Work::numbers) {
                 add_work.execute(params![
                     self.sweep_number,
                     replication,
@@ -184,12 +183,12 @@ impl Trials {
                     undone,
                     in_flight,
                     stuck,
-                    busy
+                    utilisation
                 ])?;
             }
-            self.all[place] = Some(trial);
+            self.all[index] = Some(trial);
         }
         drop(inserts);
-        Ok(change.commit()?)
+        Ok(transaction.commit()?)
     }
 }

@@ -1,4 +1,4 @@
-//! Runs the trials that are missing: workers take them in the order of their seeds, and the calling thread keeps them.
+//! Runs a sweep's missing trials. Worker threads take them in seed order, and the calling thread stores the results.
 
 use super::Part;
 use super::conclusion::StoppingRule;
@@ -17,14 +17,15 @@ use switchyard::race::Work;
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
 
-/// How long trials gather for one transaction, and how many may wait for it.
+/// The time for which results are collected into one transaction.
 const BATCH_WINDOW: Duration = Duration::from_millis(20);
+/// The maximum number of results queued for storing.
 const BACKLOG: usize = 4_096;
-/// Steps of a trial between two looks at whether it is still wanted.
+/// The number of simulation steps between checks for cancellation.
 const STEPS: u64 = 20_000;
 const THREADS_MAX: usize = 1_024;
 
-/// How many trials it ran.
+/// Runs and stores the missing trials of the sweep, or of one `part`. Returns the number of trials run.
 pub fn run(
     sweep: &LoadedSweep,
     trials: &mut Trials,
@@ -33,77 +34,77 @@ pub fn run(
     threads: usize,
 ) -> Result<usize> {
     let design = &sweep.design;
-    let mut looks = StoppingRule::new(design);
-    // A part lacks the seeds of the others, so it cannot know when there are enough.
-    let mut is_enough = |trials: &Trials| part.is_none() && looks.sufficient_seeds(trials).is_some();
+    let mut stopping_rule = StoppingRule::new(design);
+    // A part lacks the other parts' seeds, so it cannot apply the stopping rule.
+    let mut is_enough = |trials: &Trials| part.is_none() && stopping_rule.sufficient_seeds(trials).is_some();
     if is_enough(trials) {
         return Ok(0);
     }
-    let is_due = |place: &usize| {
-        trials.all[*place].is_none()
-            && part.is_none_or(|part| part.has_replication(trials.replication_and_setting(*place).0))
+    let is_pending = |index: &usize| {
+        trials.all[*index].is_none()
+            && part.is_none_or(|part| part.has_replication(trials.replication_and_setting(*index).0))
     };
-    let due: Vec<_> =
-        (0..design.trials()).filter(is_due).map(|place| (place, trials.replication_and_setting(place))).collect();
+    let pending: Vec<_> =
+        (0..design.trials()).filter(is_pending).map(|index| (index, trials.replication_and_setting(index))).collect();
     let next = AtomicUsize::new(0);
-    let is_over = AtomicBool::new(false);
-    let bar = progress::bar(due.len() as u64);
-    let mut ran = 0;
-    let kept = thread::scope(|scope| {
-        let (sender, done) = mpsc::sync_channel(BACKLOG);
-        for _ in 0..threads.min(due.len()).min(THREADS_MAX) {
+    let is_cancelled = AtomicBool::new(false);
+    let bar = progress::bar(pending.len() as u64);
+    let mut completed_count = 0;
+    let result = thread::scope(|scope| {
+        let (sender, receiver) = mpsc::sync_channel(BACKLOG);
+        for _ in 0..threads.min(pending.len()).min(THREADS_MAX) {
             let sender = sender.clone();
-            let due = &due;
+            let pending = &pending;
             let next = &next;
-            let is_over = &is_over;
+            let is_cancelled = &is_cancelled;
             thread::Builder::new().spawn_scoped(scope, move || {
-                while let Some(&(place, (replication, setting))) = due.get(next.fetch_add(1, Relaxed))
-                    && let Some(trial) = trial(sweep, setting, design.seed(replication), is_over).transpose()
-                    && sender.send(trial.map(|trial| (place, trial))).is_ok()
+                while let Some(&(index, (replication, setting))) = pending.get(next.fetch_add(1, Relaxed))
+                    && let Some(trial) = trial(sweep, setting, design.seed(replication), is_cancelled).transpose()
+                    && sender.send(trial.map(|trial| (index, trial))).is_ok()
                 {}
             })?;
         }
         drop(sender);
-        let mut keep = || -> Result<()> {
-            while let Ok(first) = done.recv() {
+        let mut store_results = || -> Result<()> {
+            while let Ok(first) = receiver.recv() {
                 thread::sleep(BATCH_WINDOW);
-                let new: Vec<_> = [first].into_iter().chain(done.try_iter().take(BACKLOG)).collect::<Result<_>>()?;
-                ran += new.len();
-                trials.add(db, design, new)?;
-                progress::show(&bar, ran as u64, String::new);
+                let batch: Vec<_> = [first].into_iter().chain(receiver.try_iter().take(BACKLOG)).collect::<Result<_>>()?;
+                completed_count += batch.len();
+                trials.add(db, design, batch)?;
+                progress::show(&bar, completed_count as u64, String::new);
                 if is_enough(trials) {
                     break;
                 }
             }
             Ok(())
         };
-        let kept = keep();
-        is_over.store(true, Relaxed);
-        kept
+        let result = store_results();
+        is_cancelled.store(true, Relaxed);
+        result
     });
     bar.finish_and_clear();
-    kept.map(|()| ran)
+    result.map(|()| completed_count)
 }
 
-/// `None` when the sweep is over before the trial is.
-fn trial(sweep: &LoadedSweep, setting: usize, seed: u64, is_over: &AtomicBool) -> Result<Option<Trial>> {
+/// Runs one trial. Returns `None` if `is_cancelled` is set before it finishes.
+/*>>run_trial*/ fn trial(sweep: &LoadedSweep, setting: usize, seed: u64, is_cancelled: &AtomicBool) -> Result<Option<Trial>> {
     let mut config = sweep.configs[setting].clone();
     config.scenario.seed = seed;
-    let named = || format!("{}, seed {seed}", sweep.design.settings[setting].name);
-    let mut world = World::from_config(&config).with_context(named)?;
-    backlog::check_offered(&config.scenario).with_context(named)?;
+    let trial_name = || format!("{}, seed {seed}", sweep.design.settings[setting].name);
+    let mut world = World::from_config(&config).with_context(trial_name)?;
+    backlog::check_offered(&config.scenario).with_context(trial_name)?;
     let mut fingerprint = Fingerprint::default();
     while !world.run_some(Time::NEVER, STEPS, &mut fingerprint) {
-        if is_over.load(Relaxed) {
+        if is_cancelled.load(Relaxed) {
             return Ok(None);
         }
-        backlog::check_waiting(&world).with_context(named)?;
+        backlog::check_waiting(&world).with_context(trial_name)?;
     }
-    world.check_scripts().with_context(named)?;
+    world.check_scripts().with_context(trial_name)?;
     let view = world.view();
-    let claims = expect::claims(&config.scenario, &view, &world);
-    let unmet: Vec<_> = claims.iter().filter(|claim| !claim.is_met()).map(ToString::to_string).collect();
-    // SQLite keeps neither NaN nor the sign of zero, and a trial has to read back as it was.
+    let expectations = expect::claims(&config.scenario, &view, &world);
+    let unmet: Vec<_> = expectations.iter().filter(|expectation| !expectation.is_met()).map(ToString::to_string).collect();
+    // Normalise NaN and negative zero, which SQLite does not preserve, so that a stored trial reads back unchanged.
     let storable = |value: f64| (!value.is_nan()).then_some(value + 0.0);
     Ok(Some(Trial {
         fingerprint: fingerprint.value(),

@@ -1,4 +1,4 @@
-//! Runs of one program: which clock it gets, whether its seed can be trusted, and what is said when it crashes.
+//! Runs the program under test: chooses virtual or real time, checks that runs are deterministic, and describes crashes.
 
 use super::cluster::{Clock, Cluster, ClusterSetup};
 use super::log::NodeLog;
@@ -16,55 +16,54 @@ use switchyard::lab::workbench::{Abort, Run, Script, Test};
 
 pub struct ProgramRunner {
     pub program: Program,
-    /// `Auto` gives way to `Real` for good.
+    /// The clock mode. `Auto` changes permanently to `Real` if virtual time fails.
     pub clock: Clock,
     pub copies_logs: bool,
     pub progress: Option<Progress>,
 }
 
-/// A run, with what only its processes know.
+/// A test run, with diagnostics from its node processes.
 pub struct ProcessRun {
     pub run: Run,
-    /// Why it was aborted, with the node, the line and the end of its log.
+    /// The reason why the run was aborted, with the node, the offending line and the tail of the node's log.
     pub crash: Option<String>,
-    /// About nodes that have stopped answering, and logs that are cut off.
+    /// Notes about nodes that stopped answering and logs that were truncated.
     pub notes: Vec<String>,
-    /// Why the program cannot run in virtual time, if this run shows that.
-    obstacle: Option<String>,
-    /// Where a second run of the same script has parted from this one.
+    /// The reason why the program cannot run in virtual time, if this run revealed one.
+    /*>>real_time_reason*/ obstacle: Option<String>,
+    /// A description of where a second run of the same script diverged from this one.
     pub divergence: Option<String>,
 }
 
 impl ProgramRunner {
-    /// Plays a script in virtual time if it may and can; else `fall_back` hears why not, before the run in real time. With
-    /// `twice`, a second run beside the first shows whether the seed can be trusted. The nodes' logs go to the folder `logs`.
+    /// Runs `script`, in virtual time if that is allowed and works. Before falling back to real time, calls `on_fallback` with the reason. If `check_determinism` is set, a second, concurrent run checks that the seed reproduces the run. The nodes' logs are written to the folder `logs`.
     pub fn play(
         &mut self,
         (test, script): (&Test, &Script),
         logs: Option<&Path>,
-        twice: bool,
-        fall_back: &mut dyn FnMut(&str),
+        check_determinism: bool,
+        on_fallback: &mut dyn FnMut(&str),
     ) -> Result<ProcessRun> {
-        let (played, second) = std::thread::scope(|threads| {
+        let (outcome, second) = std::thread::scope(|threads| {
             let second =
-                (twice && self.clock != Clock::Real).then(|| threads.spawn(|| self.run_once(test, script, None)));
+                (check_determinism && self.clock != Clock::Real).then(|| threads.spawn(|| self.run_once(test, script, None)));
             (self.run_once(test, script, logs), second.map(|second| second.join().expect("a run ends without a panic")))
         });
-        let mut played = played?;
-        if let Some(second) = second.transpose()?.filter(|_| played.obstacle.is_none()) {
-            played.divergence = second.obstacle.or_else(|| played.run.divergence_from(&second.run));
+        let mut outcome = outcome?;
+        if let Some(second) = second.transpose()?.filter(|_| outcome.obstacle.is_none()) {
+            outcome.divergence = second.obstacle.or_else(|| outcome.run.divergence_from(&second.run));
         }
-        match played.obstacle.as_ref().or(played.divergence.as_ref()) {
-            Some(why) if self.clock == Clock::Auto => {
-                fall_back(why);
+        match outcome.obstacle.as_ref().or(outcome.divergence.as_ref()) {
+            Some(reason) if self.clock == Clock::Auto => {
+                on_fallback(reason);
                 self.clock = Clock::Real;
                 self.run_once(test, script, logs)
             }
-            _ => Ok(played),
+            _ => Ok(outcome),
         }
     }
 
-    /// A note if the program cannot take 2 lines that arrive in one read. Real time brings such, and virtual time never does.
+    /// Returns a note if the program cannot handle two lines that arrive in one read. That happens in real time, but never in virtual time.
     pub fn try_two_lines(&self, test: &Test) -> Result<Option<String>> {
         if self.clock == Clock::Real || test.concurrency == 1 && test.nodes.len() == 1 {
             return Ok(None);
@@ -74,13 +73,13 @@ impl ProgramRunner {
         let mut log = NodeLog::default();
         let Ok(mut process) = Process::start(self.program.command(folder.path(), None)) else { return Ok(None) };
         let init = |id| json!({"src": "c0", "dest": name, "body": {"type": "init", "msg_id": id, "node_id": name, "node_ids": test.nodes}});
-        let began = Stopwatch::start();
-        let patience = Duration::from_micros(test.init_timeout.0);
+        let stopwatch = Stopwatch::start();
+        let timeout = Duration::from_micros(test.init_timeout.0);
         let mut is_healthy = process.write(&[&format!("{}\n{}", init(1), init(2))]).is_ok();
         while is_healthy && process.lines.is_empty() {
             let ready = poll([&process].into_iter(), Duration::from_millis(100))[0];
             is_healthy =
-                process.exchange(ready, &mut log).is_ok() && !process.is_output_drained() && began.elapsed() < patience;
+                process.exchange(ready, &mut log).is_ok() && !process.is_output_drained() && stopwatch.elapsed() < timeout;
         }
         process.stop(&mut log);
         Ok((!is_healthy).then(|| {
@@ -91,7 +90,7 @@ impl ProgramRunner {
         }))
     }
 
-    /// A single run under the present clock. Its nodes have a new working folder.
+    /// Runs `script` once with the current clock mode, giving the nodes a fresh working folder.
     pub fn run_once(&self, test: &Test, script: &Script, logs: Option<&Path>) -> Result<ProcessRun> {
         let log = |name: &String| {
             let path = logs.map(|folder| folder.join(format!("{name}.log")));
@@ -117,9 +116,9 @@ impl ProgramRunner {
         run.abort = run.abort.or_else(|| cluster.unnoticed_exit());
         run.lag = cluster.lag();
         cluster.stop();
-        let clause = |abort: &Abort| format!("{} {}", test.nodes[abort.node], abort.what);
+        let describe_abort = |abort: &Abort| format!("{} {}", test.nodes[abort.node], abort.what);
         let crash = run.abort.as_ref().map(|abort| {
-            let mut message = clause(abort);
+            let mut message = describe_abort(abort);
             let member = &cluster.nodes[abort.node];
             message.extend(abort.line.iter().map(|line| format!("\n  the line: {line}")));
             message.extend(
@@ -127,11 +126,11 @@ impl ProgramRunner {
             );
             message
         });
-        // The preload may be why a node that has started cannot be initialised.
-        let is_obstacle = |abort: &&Abort| {
+        // If a node started but initialisation failed, the preloaded virtual-time shim may be the cause.
+        let needs_real_time = |abort: &&Abort| {
             cluster.needs_real_time || run.initialised_at.is_none() && cluster.nodes[abort.node].last_input.is_some()
         };
-        let obstacle = run.abort.as_ref().filter(|_| clock != Clock::Real).filter(is_obstacle).map(clause);
+        let real_time_reason = run.abort.as_ref().filter(|_| clock != Clock::Real).filter(needs_real_time).map(describe_abort);
         let silent = run.silent_nodes().into_iter().take(3).map(|(node, request)| {
             let name = &test.nodes[node];
             let log = cluster.nodes[node].log.tail_section();
@@ -139,6 +138,6 @@ impl ProgramRunner {
         });
         let flooded = cluster.nodes.iter().zip(&test.nodes).filter(|(member, _)| member.log.is_truncated());
         let notes = silent.chain(flooded.map(|(_, name)| format!("{name} floods its log, which is cut off"))).collect();
-        Ok(ProcessRun { run, crash, notes, obstacle, divergence: None })
+        Ok(ProcessRun { run, crash, notes, obstacle: real_time_reason, divergence: None })
     }
 }

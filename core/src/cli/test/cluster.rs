@@ -1,11 +1,10 @@
-//! The nodes as processes, under either clock.
+//! Runs the nodes under test as child processes, in real or virtual time.
 //!
-//! In real time all run at once. In virtual time the host hands a node a line and reads until the node says that it is idle. A
-//! node asks for that with its first line; until it has, it gets nothing but `init`. `static/manual/en/nodes.md` has the protocol.
+//! In real time, all nodes run concurrently. In virtual time, the test harness (the host) sends one node a line and reads its output until it reports that it is idle. A node requests virtual time in its first line; until then it receives only `init`. The protocol is described in `static/manual/en/nodes.md`.
 
 use super::contention::CpuWaits;
 use super::log::NodeLog;
-use super::process::{Process, poll};
+use super::process::{Process, ReadyPipes, poll};
 use super::program::Program;
 use super::progress::Progress;
 use crate::cli::output;
@@ -20,9 +19,10 @@ use switchyard::clock::{self, Time};
 use switchyard::hint::cut;
 use switchyard::lab::workbench::{Abort, Input, Lag, Nodes, Notice, Output};
 
-/// Virtual time is slower than real time above about so many inputs to nodes in a simulated second. They are counted and not
-/// timed, so that the choice of the clock does not depend on the machine's load.
+/// The approximate number of node inputs per simulated second above which virtual time is slower than real time. Inputs are counted rather than timed, so that the choice of clock does not depend on the machine's load.
 const INPUTS_PER_SECOND_MAX: u64 = 20_000;
+/// The minimum number of simulated seconds over which the input rate is averaged.
+const INPUT_RATE_SECONDS_MIN: u64 = 10;
 
 #[derive(Clone, Copy, PartialEq, ValueEnum)]
 pub enum Clock {
@@ -34,10 +34,10 @@ pub enum Clock {
     Real,
 }
 
-/// What all nodes of a run share.
+/// The configuration shared by all nodes of a run.
 pub struct ClusterSetup<'a> {
     pub program: &'a Program,
-    /// Their working folder.
+    /// The nodes' working folder.
     pub folder: &'a Path,
     pub clock: Clock,
     pub hang_timeout: clock::Duration,
@@ -50,31 +50,31 @@ pub struct Cluster<'a> {
     cores: usize,
     /// The number of lines and alarms so far.
     input_count: u64,
-    /// When the operations began, and the most by which the host has been late since.
+    /// The elapsed real time at which client operations began.
     operations_start: Option<Duration>,
+    /// The longest time by which the host has missed a deadline since operations began.
     max_lateness: Duration,
     stopwatch: Stopwatch,
-    /// When the latest input was written.
+    /// The elapsed real time at which the latest input was written.
     last_input_at: Duration,
     pub nodes: Vec<ClusterNode>,
-    /// In virtual time, the node that has not become idle after its input, and that input's time. In real time, the nodes that
-    /// have lines, and when those were read.
+    /// The nodes with output to read. In virtual time, this is the node that is still handling an input, with that input's time. In real time, these are the nodes with buffered lines, with the times at which those were read.
     nodes_to_read: VecDeque<(usize, Time)>,
-    /// In real time, when the pipes were last read.
+    /// The time at which the pipes were last polled. Used only in real time.
     last_poll_at: Option<Time>,
-    /// True when the run was aborted for a reason that real time would not have.
+    /// Whether the run was aborted for a reason that applies only in virtual time.
     pub needs_real_time: bool,
 }
 
 pub struct ClusterNode {
-    /// What starts its process, until that is done.
+    /// The command that starts the node's process, until it has been spawned.
     command: Option<Command>,
     process: Option<Process>,
     pub log: NodeLog,
-    /// The beginning of the latest message that it was given.
+    /// The beginning of the latest message sent to the node.
     pub last_input: Option<String>,
-    has_joined: bool,
-    /// Those of its process when the operations began.
+    /*>>uses_virtual_time*/ has_joined: bool,
+    /// The process's CPU wait counters at the start of client operations.
     initial_waits: CpuWaits,
 }
 
@@ -103,16 +103,16 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// How far the machine has fallen behind in real time. The nodes must still run.
+    /// Returns how far the machine has lagged behind during a real-time run. Must be called while the nodes are still running.
     pub fn lag(&self) -> Option<Lag> {
         let length = self.stopwatch.elapsed() - self.operations_start.filter(|_| !self.is_virtual())?;
         let waits: Vec<_> = self.nodes.iter().map(|member| member.waits_now().since(member.initial_waits)).collect();
         let (total, count) =
-            waits.iter().fold((0, 0), |sum, it| (sum.0 + it.total.as_micros() as u64, sum.1 + it.count));
+            waits.iter().fold((0, 0), |sum, wait| (sum.0 + wait.total.as_micros() as u64, sum.1 + wait.count));
         let mut lag = Lag::default();
         lag.host_delay_max = clock::Duration(self.max_lateness.as_micros() as u64);
         lag.mean_wait = clock::Duration(total / count.max(1));
-        lag.wait_share_max = waits.iter().map(|it| it.total.div_duration_f64(length)).fold(0.0, f64::max).min(1.0);
+        lag.wait_share_max = waits.iter().map(|wait| wait.total.div_duration_f64(length)).fold(0.0, f64::max).min(1.0);
         Some(lag)
     }
 
@@ -126,7 +126,7 @@ impl<'a> Cluster<'a> {
         self.nodes.iter_mut().for_each(ClusterNode::stop);
     }
 
-    /// The end of a node whose output is kept open by a child of its own.
+    /// Returns an `Abort` for a node that exited unnoticed, because one of its children keeps its output pipe open.
     pub fn unnoticed_exit(&mut self) -> Option<Abort> {
         let mut members = self.nodes.iter_mut().enumerate();
         members.find_map(|(node, member)| Some(Abort::by(node, member.process.as_mut()?.exit_status()?)))
@@ -138,8 +138,7 @@ impl<'a> Cluster<'a> {
         self.nodes[node].has_joined = false;
     }
 
-    /// Starts a node for its first line, and 1 more for each further core. In virtual time the others would only keep it from
-    /// answering in time, and may turn out not to be needed.
+    /// Spawns `node` for its first input, and one following node for each additional core. In virtual time, starting all nodes at once would only delay its answer, and they may turn out not to be needed.
     fn start_from(&mut self, node: usize) -> Result<(), String> {
         for member in self.nodes[node..].iter_mut().take(self.cores) {
             if let Some(command) = member.command.take() {
@@ -153,7 +152,7 @@ impl<'a> Cluster<'a> {
     fn write(&mut self, now: Time, node: usize, line: Option<&str>) -> Result<(), String> {
         self.start_from(node)?;
         self.input_count += 1;
-        if self.setup.clock == Clock::Auto && self.input_count > INPUTS_PER_SECOND_MAX * (now.0 / clock::SECOND).max(10)
+        if self.setup.clock == Clock::Auto && self.input_count > INPUTS_PER_SECOND_MAX * (now.0 / clock::SECOND).max(INPUT_RATE_SECONDS_MIN)
         {
             self.needs_real_time = true;
             return Err(format!("and its peers wake more than {INPUTS_PER_SECOND_MAX} times a second"));
@@ -179,17 +178,17 @@ impl<'a> Cluster<'a> {
                 }
             }
             if self.last_poll_at >= Some(until) {
-                let late = self
+                let lateness = self
                     .operations_start
                     .map(|_| self.stopwatch.elapsed().saturating_sub(Duration::from_micros(until.0)));
-                self.max_lateness = self.max_lateness.max(late.unwrap_or_default());
+                self.max_lateness = self.max_lateness.max(lateness.unwrap_or_default());
                 return Ok(None);
             }
             let timeout = Duration::from_micros(until.0).saturating_sub(self.stopwatch.elapsed());
             let ready = poll(self.nodes.iter().flat_map(|member| &member.process), timeout);
             let now = *self.last_poll_at.insert(Time(self.stopwatch.elapsed().as_micros() as u64));
             let running = self.nodes.iter_mut().enumerate().filter(|(_, member)| member.process.is_some());
-            for ((node, member), ready) in running.zip(ready).filter(|(_, ready)| ready.contains(&true)) {
+            for ((node, member), ready) in running.zip(ready).filter(|(_, ready)| ready.any()) {
                 member.exchange(node, ready)?;
                 self.nodes_to_read.push_back((node, now));
             }
@@ -202,25 +201,25 @@ impl<'a> Cluster<'a> {
             let member = &mut self.nodes[node];
             let Some(line) = member.next_line(node)? else {
                 let Some(timeout) = deadline.checked_sub(self.stopwatch.elapsed()) else {
-                    let what = format!("did not become idle within {}", self.setup.hang_timeout);
-                    return Err(self.abort_virtual_time(node, what));
+                    let reason = format!("did not become idle within {}", self.setup.hang_timeout);
+                    return Err(self.abort_virtual_time(node, reason));
                 };
                 let ready = poll(member.process.iter(), timeout);
                 member.exchange(node, ready[0])?;
                 continue;
             };
-            // A message has a body, and is the host's to parse.
+            // A line with a body is an ordinary message, which the host parses. Other lines may be clock control messages.
             let control = (!line.contains("\"body\"")).then(|| serde_json::from_str::<Value>(&line).ok());
             let control = control.flatten().unwrap_or_default();
             match (control["clock"].as_str(), control.get("idle")) {
                 (Some("virtual"), _) => member.has_joined = true,
                 (Some(_), _) => {
-                    let why = cut(control["why"].as_str().unwrap_or("it gives no reason"), 200);
-                    return Err(self.abort_virtual_time(node, format!("asks for real time: {why}")));
+                    let reason = cut(control["why"].as_str().unwrap_or("it gives no reason"), 200);
+                    return Err(self.abort_virtual_time(node, format!("asks for real time: {reason}")));
                 }
                 _ if !member.has_joined => {
-                    let what = "does not ask for virtual time, as Python, Node and WASI modules do that wait for standard input";
-                    return Err(self.abort_virtual_time(node, what.to_owned()));
+                    let reason = "does not ask for virtual time, as Python, Node and WASI modules do that wait for standard input";
+                    return Err(self.abort_virtual_time(node, reason.to_owned()));
                 }
                 (_, Some(idle)) if idle.is_null() || idle.is_u64() => {
                     self.nodes_to_read.pop_front();
@@ -237,9 +236,9 @@ impl<'a> Cluster<'a> {
         Ok(None)
     }
 
-    fn abort_virtual_time(&mut self, node: usize, what: String) -> Abort {
+    fn abort_virtual_time(&mut self, node: usize, reason: String) -> Abort {
         self.needs_real_time = true;
-        Abort::by(node, what)
+        Abort::by(node, reason)
     }
 }
 
@@ -251,8 +250,8 @@ impl Nodes for Cluster<'_> {
         let process = self.nodes[node].process.as_ref();
         match input {
             Input::Start(seed) => self.prepare(now, node, seed),
-            Input::Line(line) => self.write(now, node, Some(line)).map_err(|what| Abort::by(node, what))?,
-            Input::Alarm => self.write(now, node, None).map_err(|what| Abort::by(node, what))?,
+            Input::Line(line) => self.write(now, node, Some(line)).map_err(|reason| Abort::by(node, reason))?,
+            Input::Alarm => self.write(now, node, None).map_err(|reason| Abort::by(node, reason))?,
             Input::Pause => process.into_iter().for_each(|process| process.signal(libc::SIGSTOP)),
             Input::Resume => process.into_iter().for_each(|process| process.signal(libc::SIGCONT)),
             Input::Kill => self.nodes[node].stop(),
@@ -281,7 +280,7 @@ impl Nodes for Cluster<'_> {
     }
 }
 
-/// True for output that lacked its line break when the node said that it is idle.
+/// Returns whether `line` is unterminated output with the node's `idle` message appended.
 fn runs_into_idle(line: &str) -> bool {
     line.contains("{\"idle\":") && serde_json::from_str::<Value>(line).is_err()
 }
@@ -294,20 +293,20 @@ impl ClusterNode {
     fn next_line(&mut self, node: usize) -> Result<Option<String>, Abort> {
         let Some(process) = &mut self.process else { return Ok(None) };
         if process.is_output_drained() {
-            let what = process.wait_for_exit();
-            return Err(self.abort(node, what));
+            let reason = process.wait_for_exit();
+            return Err(self.abort(node, reason));
         }
         Ok(process.lines.pop_front())
     }
 
-    fn exchange(&mut self, node: usize, ready: [bool; 3]) -> Result<(), Abort> {
+    fn exchange(&mut self, node: usize, ready: ReadyPipes) -> Result<(), Abort> {
         let exchanged = self.process.as_mut().map_or(Ok(()), |process| process.exchange(ready, &mut self.log));
-        exchanged.map_err(|what| self.abort(node, what))
+        exchanged.map_err(|reason| self.abort(node, reason))
     }
 
-    fn abort(&self, node: usize, what: String) -> Abort {
+    fn abort(&self, node: usize, reason: String) -> Abort {
         let line = self.process.as_ref().and_then(Process::unfinished_line);
-        line.iter().fold(Abort::by(node, what), |abort, line| abort.with_line(line))
+        line.iter().fold(Abort::by(node, reason), |abort, line| abort.with_line(line))
     }
 
     fn stop(&mut self) {

@@ -1,9 +1,9 @@
-//! How long the nodes wait for a processor, as Linux counts it. On other systems nothing is counted.
+//! Measures how long the node processes wait for a CPU, using Linux's `schedstat`. On other systems the counts are zero.
 
 use std::fs;
 use std::time::Duration;
 
-/// The waits of a process, its threads and its descendants.
+/// The total duration and number of CPU waits of a process, including its threads and descendants.
 #[derive(Clone, Copy, Default)]
 pub struct CpuWaits {
     pub total: Duration,
@@ -11,7 +11,7 @@ pub struct CpuWaits {
 }
 
 impl CpuWaits {
-    pub fn of(process: u32) -> Self {
+    /*>>for_process*/ pub fn of(process: u32) -> Self {
         let mut waits = Self::default();
         let mut processes = vec![u64::from(process)];
         while let Some(process) = processes.pop() {

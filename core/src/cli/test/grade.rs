@@ -1,4 +1,4 @@
-//! A program against a challenge, for `switchyard grade`: nothing is printed, and no file is kept.
+//! Tests a program against a challenge for `switchyard grade`, without printing anything or saving files.
 
 use super::bench::ProgramRunner;
 use super::cluster::Clock;
@@ -9,46 +9,46 @@ use switchyard::lab::workbench::{Challenge, Script};
 use switchyard_history::Holds;
 use switchyard_history::workload::Rules;
 
-/// The number of seeds that each test of a challenge has to be valid with.
+/// The number of seeds with which each test of a challenge must pass.
 const SEEDS: u64 = 3;
 
 /// Whether a program has passed, and why.
 pub struct Grade {
     pub is_passed: bool,
-    pub sentence: String,
+    /*>>message*/ pub sentence: String,
 }
 
 /// Runs every test of a challenge, and judges by the strict rules and the thresholds. A program that crashes has not passed.
 ///
 /// # Errors
-/// There is no verdict: the file is no program, or no run is invalid and one is unknown.
+/// Returns an error if there is no verdict: the file is not a program, or some run is undecided and none is invalid.
 pub fn grade(program: &Path, challenge: Challenge, first_seed: u64) -> Result<Grade> {
-    let mut bench =
+    let mut runner =
         ProgramRunner { program: Program::new(program, &[])?, clock: Clock::Auto, copies_logs: false, progress: None };
     let tests = challenge.tests();
-    let mut sentence = String::new();
+    let mut message = String::new();
     let mut unknown = None;
     for (seed, test) in (first_seed..first_seed + SEEDS).flat_map(|seed| tests.iter().map(move |test| (seed, test))) {
-        let played = bench.play((test, &Script::draw(test, seed)), None, false, &mut |_| {})?;
-        if let Some(crash) = played.crash {
+        let outcome = runner.play((test, &Script::draw(test, seed)), None, false, &mut |_| {})?;
+        if let Some(crash) = outcome.crash {
             return Ok(Grade { is_passed: false, sentence: format!("Crashed: {}.", first_line(&crash)) });
         }
-        let verdict = played.run.judge();
-        sentence = [vec![verdict.sentence(Rules::Strict)], verdict.hints.clone()].concat().join(" ");
+        let verdict = outcome.run.judge();
+        message = [vec![verdict.sentence(Rules::Strict)], verdict.hints.clone()].concat().join(" ");
         match verdict.reason(Rules::Strict).map_or(Holds::Yes, |reason| reason.holds) {
             Holds::Yes => {}
             Holds::No => {
-                return Ok(Grade { is_passed: false, sentence: format!("{sentence} (seed {seed}, strict rules)") });
+                return Ok(Grade { is_passed: false, sentence: format!("{message} (seed {seed}, strict rules)") });
             }
-            Holds::Unknown => unknown = Some(format!("{sentence} (seed {seed})")),
+            Holds::Unknown => unknown = Some(format!("{message} (seed {seed})")),
         }
     }
     if let Some(unknown) = unknown {
         bail!(unknown);
     }
-    Ok(match bench.try_two_lines(&tests[0])? {
+    Ok(match runner.try_two_lines(&tests[0])? {
         Some(note) => Grade { is_passed: false, sentence: format!("Crashed: {}.", first_line(&note)) },
-        None => Grade { is_passed: true, sentence },
+        None => Grade { is_passed: true, sentence: message },
     })
 }
 

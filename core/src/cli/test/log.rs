@@ -1,14 +1,15 @@
-//! A node's log: its standard error, which goes to a file up to a bound, and whose end is kept for messages.
+//! A node's log: its standard error is written to a file up to a size limit, and its tail is retained for error messages.
 
 use crate::cli::output;
 use std::fs::File;
 use std::io::Write as _;
 use switchyard::hint::cut;
 
-/// The most bytes of a log's file, or of its copy on the console.
+/// The number of bytes after which the log file and its console copy are truncated.
 const BYTES_MAX: usize = 32_000_000;
-/// The end that is kept, and the lines of it that a message quotes.
+/// The number of bytes retained from the end of the log.
 const TAIL_BYTES: usize = 16_000;
+/// The number of lines from the end of the log that an error message quotes.
 const TAIL_LINES: usize = 32;
 
 #[derive(Default)]
@@ -17,7 +18,7 @@ pub struct NodeLog {
     /// The node's name, if its log is copied to the console.
     console: Option<String>,
     length: usize,
-    /// Invariant: at most twice [`TAIL_BYTES`] long.
+    /// The end of the log. Invariant: it is at most twice [`TAIL_BYTES`] long.
     tail: Vec<u8>,
 }
 
@@ -55,7 +56,7 @@ impl NodeLog {
         self.length > BYTES_MAX
     }
 
-    /// Its last lines under a heading, as a part of a message.
+    /// Returns the log's last lines under a heading, for appending to an error message.
     pub fn tail_section(&self) -> String {
         let text = String::from_utf8_lossy(&self.tail);
         let lines: Vec<_> = text.lines().map(|line| format!("\n    {}", cut(line, 300))).collect();

@@ -131,10 +131,10 @@ enum Concurrency {
 }
 
 impl Options {
-    /// The tests that have to be valid: 1, or those of a challenge.
+    /// Returns the tests that must pass: those of `--challenge`, or else a single test.
     pub fn tests(&self) -> Result<Vec<Test>> {
-        let plain = || vec![Test::new(self.workload.unwrap_or(Workload::LinKv))];
-        let mut tests = self.challenge.map_or_else(plain, Challenge::tests);
+        let single_test = || vec![Test::new(self.workload.unwrap_or(Workload::LinKv))];
+        let mut tests = self.challenge.map_or_else(single_test, Challenge::tests);
         let listed = self.nodes_file.as_deref().map(input::text).transpose()?.unwrap_or_default();
         let names: Vec<_> = listed.split_whitespace().map(str::to_owned).chain(self.nodes.clone()).collect();
         let names = self.node_count.map_or(names, |count| Test::node_names(count as usize));
@@ -146,28 +146,28 @@ impl Options {
         Ok(tests)
     }
 
-    /// A note about an argument for the program that was probably meant as a flag, such as one with an en dash.
+    /// Returns a note if an argument for the tested program was probably meant as a flag, such as one with an en dash.
     pub fn misplaced_flag(&self) -> Option<String> {
-        let is_dash = |letter| ('\u{2010}'..='\u{2015}').contains(&letter) || letter == '\u{2212}';
-        let is_stray = |word: &&str| word.starts_with(is_dash) || Nemesis::ALL.iter().any(|(name, _)| name == word);
-        let word = self.arguments.iter().filter_map(|word| word.to_str()).find(is_stray)?;
+        let is_dash = |ch| ('\u{2010}'..='\u{2015}').contains(&ch) || ch == '\u{2212}';
+        let is_stray = |argument: &&str| argument.starts_with(is_dash) || Nemesis::ALL.iter().any(|(name, _)| name == argument);
+        let argument = self.arguments.iter().filter_map(|argument| argument.to_str()).find(is_stray)?;
         Some(format!(
-            "{word:?} is passed to the program, and does not change the test: a flag begins with 2 hyphens (--)"
+            "{argument:?} is passed to the program, and does not change the test: a flag begins with 2 hyphens (--)"
         ))
     }
 
     fn apply(&self, test: &mut Test, names: &[String]) {
-        fn set<T>(field: &mut T, given: Option<T>) {
-            given.into_iter().for_each(|value| *field = value);
+        fn set<T>(field: &mut T, flag_value: Option<T>) {
+            flag_value.into_iter().for_each(|value| *field = value);
         }
-        fn list<T: Clone>(given: &[T]) -> Option<Vec<T>> {
-            (!given.is_empty()).then(|| given.to_vec())
+        fn list<T: Clone>(values: &[T]) -> Option<Vec<T>> {
+            (!values.is_empty()).then(|| values.to_vec())
         }
-        // Maelstrom's default of 1n is too few for its own default workload.
-        let least = if test.workload == Workload::LinKv { 2 } else { 1 };
-        let usual = Concurrency::PerNode((test.concurrency / test.nodes.len()).max(least));
+        // Maelstrom's default of one client per node is too few for its own default workload, `lin-kv`.
+        let min_per_node = if test.workload == Workload::LinKv { 2 } else { 1 };
+        let default_concurrency = Concurrency::PerNode((test.concurrency / test.nodes.len()).max(min_per_node));
         set(&mut test.nodes, list(names));
-        test.concurrency = match self.concurrency.unwrap_or(usual) {
+        test.concurrency = match self.concurrency.unwrap_or(default_concurrency) {
             Concurrency::Total(count) => count,
             Concurrency::PerNode(count) => count.saturating_mul(test.nodes.len()),
         };
@@ -192,7 +192,7 @@ impl Options {
 
 fn name_parser<T: Copy + Send + Sync>(table: &'static [(&'static str, T)]) -> impl TypedValueParser<Value = T> {
     let names = PossibleValuesParser::new(table.iter().map(|(name, _)| *name));
-    names.map(|name| table.iter().find(|(known, _)| *known == name).expect("clap has checked the name").1)
+    names.map(|name| table.iter().find(|(candidate, _)| *candidate == name).expect("clap has checked the name").1)
 }
 
 fn parse_seconds(text: &str) -> Result<Duration, &'static str> {
@@ -203,7 +203,7 @@ fn parse_seconds(text: &str) -> Result<Duration, &'static str> {
 fn parse_milliseconds(text: &str) -> Result<Duration, &'static str> {
     let has_unit = text.ends_with(char::is_alphabetic);
     let time =
-        if has_unit { text.parse().ok() } else { text.parse().ok().map(|it: u32| Duration::from_millis(it.into())) };
+        if has_unit { text.parse().ok() } else { text.parse().ok().map(|millis: u32| Duration::from_millis(millis.into())) };
     time.ok_or("expected whole milliseconds, or a time such as 500us or 1s")
 }
 
@@ -220,6 +220,6 @@ fn parse_availability(text: &str) -> Result<f64, &'static str> {
 }
 
 fn parse_consistency_model(name: &str) -> Result<Criterion, String> {
-    let known = || format!("expected one of {}", workload::Options::CONSISTENCY_MODELS.join(", "));
-    workload::Options::consistency_model(name.trim()).ok_or_else(known)
+    let error_message = || format!("expected one of {}", workload::Options::CONSISTENCY_MODELS.join(", "));
+    workload::Options::consistency_model(name.trim()).ok_or_else(error_message)
 }

@@ -1,4 +1,4 @@
-//! The preloads that give Python and Node virtual time, and the host that gives it to a WASI module.
+//! Shims that provide virtual time to the program under test: scripts that Python and Node.js preload, and a host for WASI modules.
 
 use anyhow::{Context as _, Result};
 use std::ffi::OsString;
@@ -11,10 +11,10 @@ const PYTHON: (&str, &str) = ("sitecustomize.py", include_str!("preload/sitecust
 const NODE: (&str, &str) = ("preload.cjs", include_str!("preload/preload.cjs"));
 const WASI: (&str, &str) = ("wasi.cjs", include_str!("preload/wasi.cjs"));
 
-/// A temporary folder with all three.
+/// A temporary folder that holds the Python, Node.js and WASI shims.
 pub struct Preloads(TempDir);
 
-/// A new folder, which is removed when it is dropped.
+/// Creates a temporary folder, which is removed on drop.
 pub fn scratch_folder() -> Result<TempDir> {
     TempDir::with_prefix("switchyard-").with_context(|| format!("{} cannot be written", env::temp_dir().display()))
 }
@@ -28,17 +28,17 @@ impl Preloads {
         Ok(Self(folder))
     }
 
-    /// Lets Python and Node load theirs before the program.
+    /// Sets the environment of `command` so that Python and Node.js load their shim before the program.
     pub fn inject(&self, command: &mut Command, seed: u64) {
-        let joined = |name: &str, mut own: OsString, separator: &str| {
-            own.extend(env::var_os(name).into_iter().flat_map(|given| [separator.into(), given]));
-            own
+        let prepend_to_env = |name: &str, mut value: OsString, separator: &str| {
+            value.extend(env::var_os(name).into_iter().flat_map(|inherited| [separator.into(), inherited]));
+            value
         };
         let script = self.0.path().join(NODE.0).to_string_lossy().replace('\\', "\\\\").replace('"', "\\\"");
         command
-            .env("PYTHONPATH", joined("PYTHONPATH", self.0.path().into(), ":"))
+            .env("PYTHONPATH", prepend_to_env("PYTHONPATH", self.0.path().into(), ":"))
             .env("PYTHONHASHSEED", (seed as u32).to_string())
-            .env("NODE_OPTIONS", joined("NODE_OPTIONS", format!("--require \"{script}\"").into(), " "));
+            .env("NODE_OPTIONS", prepend_to_env("NODE_OPTIONS", format!("--require \"{script}\"").into(), " "));
     }
 
     pub fn wasi_host(&self, module: &Path) -> Command {

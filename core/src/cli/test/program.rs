@@ -11,7 +11,7 @@ use std::{env, fs, io};
 use switchyard::clock::Time;
 
 pub struct Program {
-    /// Absolute, since a node runs in a folder of the run.
+    /// The program's path. It is absolute, because nodes run in a different working folder.
     path: PathBuf,
     arguments: Vec<OsString>,
     is_wasm: bool,
@@ -19,7 +19,7 @@ pub struct Program {
 }
 
 impl Program {
-    /// A bare name that is no file here is looked up on the PATH: it is an interpreter, and its arguments may name files.
+    /// Locates and checks the program. A bare name that is not a local file is looked up on the `PATH` and treated as an interpreter, whose file arguments are made absolute.
     pub fn new(path: &Path, arguments: &[OsString]) -> Result<Self> {
         let name = path.display();
         let preloads = Preloads::write()?;
@@ -28,7 +28,7 @@ impl Program {
                 path != "go",
                 "build the node first: GOOS=wasip1 GOARCH=wasm go build -o node.wasm, then --bin node.wasm"
             );
-            let absolute = |it: &OsString| fs::canonicalize(it).map_or_else(|_| it.clone(), PathBuf::into_os_string);
+            let absolute = |argument: &OsString| fs::canonicalize(argument).map_or_else(|_| argument.clone(), PathBuf::into_os_string);
             return Ok(Self {
                 path: interpreter,
                 arguments: arguments.iter().map(absolute).collect(),
@@ -46,11 +46,11 @@ impl Program {
         Ok(Self { path, arguments: arguments.to_vec(), is_wasm, preloads })
     }
 
-    /// The command of a node that works in `folder`. With its time and a seed, it is offered virtual time.
-    pub fn command(&self, folder: &Path, offer: Option<(Time, u64)>) -> Command {
+    /// Returns the command that starts a node in `folder`. If `virtual_time` holds the current time and a seed, the node is offered virtual time.
+    pub fn command(&self, folder: &Path, virtual_time: Option<(Time, u64)>) -> Command {
         let mut command = if self.is_wasm { self.preloads.wasi_host(&self.path) } else { Command::new(&self.path) };
         command.args(&self.arguments).current_dir(folder).env("TMPDIR", folder).env_remove("SWITCHYARD_SEED");
-        if let Some((now, seed)) = offer {
+        if let Some((now, seed)) = virtual_time {
             command.env("SWITCHYARD_SEED", seed.to_string()).env("SWITCHYARD_NOW", now.0.to_string());
             if !self.is_wasm {
                 self.preloads.inject(&mut command, seed);
@@ -59,7 +59,7 @@ impl Program {
         command
     }
 
-    pub fn why_not_started(&self, error: &io::Error) -> String {
+    /*>>describe_start_error*/ pub fn why_not_started(&self, error: &io::Error) -> String {
         let is_script = matches!(error.raw_os_error(), Some(libc::ENOENT | libc::ENOEXEC));
         let hint = if is_script { "; a script must name its interpreter, as in #!/usr/bin/env python3" } else { "" };
         format!("cannot be started from {}: {error}{hint}", self.path.display())

@@ -1,4 +1,4 @@
-//! A line on standard error every few seconds, so that a long test is not taken for a hung one.
+//! Prints a progress line to standard error every few seconds, so that a long test does not appear to hang.
 
 use crate::cli::output;
 use crate::cli::wall_clock::Stopwatch;
@@ -6,10 +6,10 @@ use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
 const INTERVAL_S: u64 = 5;
 
-/// One for all runs of a command.
+/// A progress reporter, shared by all runs of a command.
 pub struct Progress {
     stopwatch: Stopwatch,
-    /// The number of the latest interval that has its line.
+    /// The index of the latest interval for which a line was printed.
     shown: AtomicU64,
 }
 

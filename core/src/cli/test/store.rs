@@ -1,4 +1,4 @@
-//! The files of a run, in `store/WORKLOAD/TIMESTAMP`, where Maelstrom has them.
+//! Writes the files of a test run to `store/WORKLOAD/TIMESTAMP`, the same layout as Maelstrom's.
 
 use crate::cli::{output, wall_clock};
 use anyhow::{Context as _, Result};
@@ -10,12 +10,12 @@ use switchyard_history::workload::{history_edn, history_txt, results_edn};
 
 pub struct RunFolder {
     store: PathBuf,
-    /// Within the store.
+    /// The path of the run's folder, relative to `store`.
     name: PathBuf,
 }
 
 impl RunFolder {
-    /// A new one, to which `current` leads.
+    /// Creates a folder for a new run and points the `current` symbolic link at it.
     pub fn create(store: &Path, workload: &str) -> Result<Self> {
         let stamp = timestamp(wall_clock::seconds_since_1970());
         let failure = || format!("{} cannot be written", store.display());
@@ -46,7 +46,7 @@ impl RunFolder {
         self.path().join("node-logs")
     }
 
-    /// Writes all but the logs, and makes `latest` lead here. A run that was aborted has no verdict.
+    /// Writes all files except the node logs, and points the `latest` symbolic link at this folder. `verdict` is `None` for an aborted run.
     pub fn save(&self, run: &Run, verdict: Option<(&Verdict, Option<&FailureReason>)>, console: &str) -> Result<()> {
         let write = |name: &str, text: &str| output::write(Some(&self.path().join(name)), text);
         let reason = verdict.and_then(|(_, reason)| reason);
@@ -63,7 +63,7 @@ impl RunFolder {
         Ok(())
     }
 
-    /// A file system may have no links, and another test may be setting the same one. The results are there without it.
+    /// Points the symbolic link `name` at this folder. Errors are ignored: the file system may not support links, another test may be setting the same link, and the results do not depend on it.
     fn link(&self, name: &str) {
         let link = self.store.join(name);
         if link.is_symlink() {
@@ -73,7 +73,7 @@ impl RunFolder {
     }
 }
 
-/// Such as `20270115T080000Z`.
+/// Formats a Unix time as a UTC timestamp such as `20270115T080000Z`.
 fn timestamp(seconds: u64) -> String {
     let mut days = seconds / 86_400;
     let mut year = 1970_u64;
@@ -96,7 +96,7 @@ fn timestamp(seconds: u64) -> String {
 #[cfg(test)]
 mod tests {
     #[test]
-    fn a_timestamp_knows_leap_years() {
+    fn timestamp_handles_leap_years() {
         assert_eq!([1_709_251_199, 1_800_000_000].map(super::timestamp), ["20240229T235959Z", "20270115T080000Z"]);
     }
 }

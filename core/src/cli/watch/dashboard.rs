@@ -6,7 +6,7 @@ use anyhow::Result;
 use serde_json::{Value, json};
 use std::process::ExitCode;
 
-/// A title, Grafana's name of the unit, and queries with their legends. `[]` stands for the window of a rate.
+/// A panel's title, its Grafana unit, and its queries with their legends. `[]` in a query is a placeholder for the rate window.
 type Panel = (&'static str, &'static str, &'static [(&'static str, &'static str)]);
 
 const PANELS: &[Panel] = &[
@@ -72,7 +72,7 @@ pub fn print() -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-fn panel((place, (title, unit, queries)): (usize, &Panel)) -> Value {
+fn panel((index, (title, unit, queries)): (usize, &Panel)) -> Value {
     let target = |(name, (query, legend)): (char, &(&str, &str))| {
         json!({
             "refId": name,
@@ -83,11 +83,11 @@ fn panel((place, (title, unit, queries)): (usize, &Panel)) -> Value {
         })
     };
     json!({
-        "id": place + 1,
+        "id": index + 1,
         "type": "timeseries",
         "title": title,
         "datasource": {"type": "prometheus", "uid": "${datasource}"},
-        "gridPos": {"x": place % 3 * 8, "y": place / 3 * 8, "w": 8, "h": 8},
+        "gridPos": {"x": index % 3 * 8, "y": index / 3 * 8, "w": 8, "h": 8},
         "fieldConfig": {"defaults": {"unit": unit, "min": 0, "noValue": empty_text(queries[0].0)}, "overrides": []},
         "targets": ('A'..).zip(*queries).map(target).collect::<Value>(),
     })

@@ -1,14 +1,14 @@
-//! The metrics of one moment, named as Prometheus wants them: base units, `_total` on counters.
+//! The metric families sampled from a run, named by Prometheus conventions: base units, and `_total` on counters.
 //!
-//! The names that [`switchyard::export::alert_rules`] reads are among them.
+//! The families include the metrics that [`switchyard::export::alert_rules`] refers to.
 
 use switchyard::scenario::Scenario;
 use switchyard::view::{Health, Stat, View, WorkerView};
 use switchyard::world::World;
 
-/// Metrics of one name. Its samples are what follows the name in a line, and a value.
+/// A group of metrics with one name. Each sample is a suffix to that name (labels, `_sum` or `_count`) and a value.
 pub struct MetricFamily {
-    /// Without `switchyard_`, and for a counter without `_total`.
+    /// The name, without the `switchyard_` prefix or a counter's `_total` suffix.
     pub name: &'static str,
     pub kind: &'static str,
     pub help: &'static str,
@@ -18,7 +18,7 @@ pub struct MetricFamily {
 /// The function that computes the samples of a family.
 enum Source {
     View(fn(&View) -> Samples),
-    /// Computes one worker's value from the world, which knows more than its view.
+    /// A function that computes one worker's value from the `World`, for data that the `View` lacks.
     Worker(fn(&World, &WorkerView) -> f64),
 }
 
@@ -63,7 +63,7 @@ pub const FAMILIES: &[MetricFamily] = &[
         by_worker(view, |worker| matches!(worker.health, Health::Up | Health::Slow).into())
     }),
     gauge("worker_tasks_waiting", "Tasks in the worker's own queue.", |view| {
-        by_worker(view, |it| it.queue.length as f64)
+        by_worker(view, |worker| worker.queue.length as f64)
     }),
     gauge("worker_cpu_usage_ratio", "The share of the worker's processors that is in use.", |view| {
         by_worker(view, |worker| (worker.used[0] / worker.capacity[0]).min(1.0))
@@ -88,7 +88,7 @@ pub const FAMILIES: &[MetricFamily] = &[
     }),
     counter("requests", "Requests that ended.", |view| {
         let outcomes =
-            view.metrics.clients().into_iter().flat_map(|it| [("answered", it.answered), ("failed", it.failed)]);
+            view.metrics.clients().into_iter().flat_map(|clients| [("answered", clients.answered), ("failed", clients.failed)]);
         outcomes.map(|(outcome, count)| (labels(&[("outcome", outcome)]), count as f64)).collect()
     }),
     counter("attempts", "Attempts at requests.", |view| {
@@ -108,7 +108,7 @@ impl MetricFamily {
         }
     }
 
-    /// The name in the lines of its samples.
+    /// Returns the full metric name used in sample lines.
     pub fn sample_name(&self) -> String {
         format!("switchyard_{}{}", self.name, if self.kind == "counter" { "_total" } else { "" })
     }
@@ -118,15 +118,15 @@ impl MetricFamily {
     }
 }
 
-/// The answer to a scrape, in Prometheus' text format 0.0.4.
-pub fn scrape_text(origin: &str, world: &World) -> String {
+/// Returns the response to a scrape, in Prometheus's text format 0.0.4.
+pub fn scrape_text(info_labels: &str, world: &World) -> String {
     let view = world.view();
-    let all = FAMILIES.iter().map(|family| (family, family.samples(world, &view)));
+    let families = FAMILIES.iter().map(|family| (family, family.samples(world, &view)));
     let mut text = String::new();
-    for (family, samples) in all.chain([(&INFO, vec![(origin.to_owned(), 1.0)])]).filter(|it| !it.1.is_empty()) {
+    for (family, samples) in families.chain([(&INFO, vec![(info_labels.to_owned(), 1.0)])]).filter(|(_, samples)| !samples.is_empty()) {
         let name = family.sample_name();
         text += &family.help_and_type(&name);
-        text.extend(samples.iter().map(|(rest, value)| format!("{name}{rest} {value}\n")));
+        text.extend(samples.iter().map(|(suffix, value)| format!("{name}{suffix} {value}\n")));
     }
     text
 }
@@ -150,7 +150,7 @@ fn labels(pairs: &[(&str, &str)]) -> String {
     format!("{{{}}}", pairs.join(","))
 }
 
-fn one(value: f64) -> Samples {
+/*>>single_sample*/ fn one(value: f64) -> Samples {
     vec![(String::new(), value)]
 }
 
@@ -168,7 +168,7 @@ fn by_worker(view: &View, value: impl Fn(&WorkerView) -> f64) -> Samples {
 
 fn quantiles(stat: &Stat, count: u64) -> Samples {
     let quantile = |(share, value)| (labels(&[("quantile", share)]), if count == 0 { f64::NAN } else { value });
-    // Whole microseconds: a sum that falls in its last bit would read as a restart.
+    // Round to whole microseconds, because a sum that decreased through a rounding error would look like a counter reset.
     let sum = (stat.mean * count as f64 * 1e6).round() / 1e6;
     let totals = [("_sum".to_owned(), sum), ("_count".to_owned(), count as f64)];
     [("0.5", stat.p50), ("0.9", stat.p90), ("0.99", stat.p99)].map(quantile).into_iter().chain(totals).collect()

@@ -1,6 +1,6 @@
-//! Serves the latest metrics over HTTP, and holds the run to the host's clock.
+//! Serves the latest metrics over HTTP, and paces the simulation by the wall clock.
 //!
-//! It answers one request on each connection, with one text, to anyone who can reach the address.
+//! The server answers one request per connection, and serves the same text to anyone who can reach the address.
 
 use super::{Options, SCRAPE_INTERVAL};
 use crate::cli::output;
@@ -13,11 +13,13 @@ use std::thread;
 use std::time::Duration;
 use switchyard::clock::Time;
 
-/// Real time between two looks at the run, in microseconds.
+/// The real time between two samples, in microseconds.
 const REFRESH: f64 = 50_000.0;
-/// Connections that are served at once, how long each may be silent, and how long its request may be.
+/// The number of connections served concurrently.
 const SERVERS: usize = 4;
+/// The maximum time that a connection may be idle.
 const READ_TIMEOUT: Duration = Duration::from_secs(2);
+/// The maximum length of a request.
 const REQUEST_BYTES: u64 = 16_384;
 
 pub struct MetricsServer {
@@ -29,15 +31,15 @@ pub struct MetricsServer {
 }
 
 impl MetricsServer {
-    pub fn serve(address: SocketAddr, options: &Options, first: String) -> Result<Self> {
+    pub fn serve(address: SocketAddr, options: &Options, initial_text: String) -> Result<Self> {
         let listener = TcpListener::bind(address).with_context(|| format!("--metrics: {address} cannot be used"))?;
-        let latest = Arc::new(Mutex::new(first));
+        let latest = Arc::new(Mutex::new(initial_text));
         for _ in 0..SERVERS {
             let listener = listener.try_clone()?;
             let latest = Arc::clone(&latest);
             thread::Builder::new().spawn(move || {
                 for stream in listener.incoming().flatten() {
-                    // A scrape that fails is the scraper's to report.
+                    // Ignore errors, because the scraper reports failed scrapes itself.
                     let _ = answer(&stream, &latest);
                 }
             })?;
@@ -56,7 +58,7 @@ impl MetricsServer {
         Time((self.sample_count as f64 * REFRESH * self.speed) as u64)
     }
 
-    /// Sleeps until the host's clock has come to a moment of the run.
+    /// Sleeps until real time, scaled by the speed, reaches the simulated time `at`.
     pub fn wait_for(&self, at: Time) {
         thread::sleep(Duration::from_secs_f64(at.as_secs_f64() / self.speed).saturating_sub(self.clock.elapsed()));
     }

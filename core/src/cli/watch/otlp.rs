@@ -1,6 +1,6 @@
 //! Tasks and requests as traces in OTLP's JSON: one `ExportTraceServiceRequest`, on one line.
 //!
-//! A task is a span, and each of its attempts a span below it. A request is the root of the tasks that were sent for it.
+//! Each task is a span, with a child span for each attempt. A client request is the root span of the tasks sent for it.
 
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -13,20 +13,27 @@ use switchyard::scenario::Scenario;
 use switchyard::trace::{Candidate, Event, EventKind, Fingerprint, Incident, Sink};
 use switchyard::world::World;
 
-/// OTLP's numbers for kinds of spans, and for the status of one that failed.
+/// OTLP's `SpanKind` of an internal span.
 const INTERNAL: u8 = 1;
 const SERVER: u8 = 2;
 const CLIENT: u8 = 3;
+/// OTLP's status code of a failed span.
 const ERROR: u8 = 2;
+
+// The tags in the upper half of a span ID. A task's attempts have consecutive tags.
+const REQUEST_TAG: u64 = 1;
+const TASK_TAG: u64 = 2;
+const FIRST_ATTEMPT_TAG: u64 = 3;
 
 #[derive(Default)]
 pub struct Traces {
-    lives: Lives,
+    /*>>task_tracker*/ lives: Lives,
     tasks: Vec<Life>,
     requests: BTreeMap<RequestId, Request>,
-    /// The events with which requests began an attempt, and the tasks that these caused.
+    /// The request behind each event that starts an attempt, keyed by the event's sequence number.
     attempts: BTreeMap<Seq, RequestId>,
-    sent_for: BTreeMap<TaskId, RequestId>,
+    /// The request that each task was sent for.
+    /*>>request_by_task*/ sent_for: BTreeMap<TaskId, RequestId>,
 }
 
 #[derive(Clone, Copy)]
@@ -37,14 +44,14 @@ struct Request {
 }
 
 struct Span {
-    /// The id of its trace's root.
+    /// The ID of the trace's root span.
     root: u64,
     id: u64,
     parent: Option<u64>,
     name: String,
     kind: u8,
     from: Time,
-    /// `None` when the end of the run finds it open.
+    /// The end time, or `None` if the span is still open at the end of the run.
     to: Option<Time>,
     attributes: Vec<(&'static str, Value)>,
     error: Option<String>,
@@ -58,9 +65,9 @@ impl Sink for Traces {
                 .extend(event.cause.and_then(|cause| self.attempts.get(&cause)).map(|request| (task, *request)));
         }
         let mut end = |request, failure| {
-            self.requests.entry(request).and_modify(|it| {
-                it.to = Some(event.at);
-                it.failure = failure;
+            self.requests.entry(request).and_modify(|entry| {
+                entry.to = Some(event.at);
+                entry.failure = failure;
             });
         };
         match event.kind.incident() {
@@ -89,7 +96,7 @@ impl Traces {
         self.tasks.extend(self.lives.take_ended(world));
     }
 
-    /// `epoch` is the start of the run, in microseconds since 1970.
+    /// Writes all spans as one JSON line. `epoch` is the start of the run as Unix time in microseconds.
     pub fn write(mut self, run: (&Scenario, &World, Fingerprint), epoch: u64, out: &mut impl Write) -> io::Result<()> {
         let (scenario, world, fingerprint) = run;
         self.learn_names(world);
@@ -105,24 +112,24 @@ impl Traces {
         write!(out, r#"{{"resourceSpans":[{{"resource":{{"attributes":{resource}}},"#)?;
         write!(out, r#""scopeSpans":[{{"scope":{{"name":"switchyard"}},"spans":["#)?;
         let requests = self.requests.iter().map(|(id, request)| request.span(*id));
-        let tasks = self.tasks.iter().flat_map(|life| spans(life, self.sent_for.get(&life.task).copied(), world));
-        for (place, span) in requests.chain(tasks).enumerate() {
-            // The same run at another time has other traces.
+        let tasks = self.tasks.iter().flat_map(|history| spans(history, self.sent_for.get(&history.task).copied(), world));
+        for (index, span) in requests.chain(tasks).enumerate() {
+            // Mix in the epoch, so that the same run exported at another time gets different trace IDs.
             let json = span.json(fingerprint.value() ^ epoch, epoch, world.now());
-            write!(out, "{}{json}", if place == 0 { "" } else { "," })?;
+            write!(out, "{}{json}", if index == 0 { "" } else { "," })?;
         }
         writeln!(out, "]}}]}}]}}")
     }
 }
 
-/// Span ids have a number in their lower half. The upper half is 1 for a request, 2 for a task, and from 3 on its attempts.
-fn span_id(upper: u64, number: u32) -> u64 {
-    upper << 32 | u64::from(number)
+/// Returns a span ID with `tag` in the upper 32 bits and the request's or task's `number` in the lower 32 bits.
+fn span_id(tag: u64, number: u32) -> u64 {
+    tag << 32 | u64::from(number)
 }
 
 impl Request {
     fn span(&self, request: RequestId) -> Span {
-        let id = span_id(1, request.0);
+        let id = span_id(REQUEST_TAG, request.0);
         let Self { from, to, failure } = *self;
         let error = failure.map(|failure| json!(failure).as_str().unwrap_or("failed").to_owned());
         let attributes = vec![("switchyard.request", request.to_string().into())];
@@ -130,22 +137,22 @@ impl Request {
     }
 }
 
-fn spans(life: &Life, request: Option<RequestId>, world: &World) -> Vec<Span> {
-    let id = span_id(2, life.task.0);
-    let parent = request.map(|request| span_id(1, request.0));
+fn spans(history: &Life, request: Option<RequestId>, world: &World) -> Vec<Span> {
+    let id = span_id(TASK_TAG, history.task.0);
+    let parent = request.map(|request| span_id(REQUEST_TAG, request.0));
     let root = parent.unwrap_or(id);
     let mut spans = vec![Span {
         root,
         id,
         parent,
-        name: format!("task {}", world.class_name(life.class)).trim_end().to_owned(),
+        name: format!("task {}", world.class_name(history.class)).trim_end().to_owned(),
         kind: SERVER,
-        from: life.arrival,
-        to: life.end,
-        attributes: vec![("switchyard.task", life.name.clone().into()), ("switchyard.outcome", life.outcome.into())],
-        error: (life.outcome == "rejected").then(|| life.outcome.to_owned()),
+        from: history.arrival,
+        to: history.end,
+        attributes: vec![("switchyard.task", history.name.clone().into()), ("switchyard.outcome", history.outcome.into())],
+        error: (history.outcome == "rejected").then(|| history.outcome.to_owned()),
     }];
-    for (upper, attempt) in (3..).zip(life.earlier.iter().chain(&life.last)) {
+    for (tag, attempt) in (FIRST_ATTEMPT_TAG..).zip(history.earlier.iter().chain(&history.last)) {
         let (requeued, reason) = attempt.requeued.unzip();
         let mut attributes = vec![
             ("switchyard.attempt", attempt.number.into()),
@@ -156,12 +163,12 @@ fn spans(life: &Life, request: Option<RequestId>, world: &World) -> Vec<Span> {
         attributes.extend(reason.map(|reason| ("switchyard.requeued_for", reason.into())));
         spans.push(Span {
             root,
-            id: span_id(upper, life.task.0),
+            id: span_id(tag, history.task.0),
             parent: Some(id),
             name: "attempt".to_owned(),
             kind: INTERNAL,
             from: attempt.assigned,
-            to: requeued.or(life.end),
+            to: requeued.or(history.end),
             attributes,
             error: reason.filter(|reason| reason.starts_with("node_")).map(str::to_owned),
         });
@@ -170,11 +177,11 @@ fn spans(life: &Life, request: Option<RequestId>, world: &World) -> Vec<Span> {
 }
 
 impl Span {
-    fn json(mut self, run: u64, epoch: u64, end: Time) -> Value {
+    fn json(mut self, trace_id_prefix: u64, epoch: u64, end: Time) -> Value {
         let nanos = |at: Time| ((u128::from(epoch) + u128::from(at.0)) * 1_000).to_string();
         self.attributes.extend(self.to.is_none().then(|| ("switchyard.unfinished", true.into())));
         let mut json = json!({
-            "traceId": format!("{run:016x}{:016x}", self.root),
+            "traceId": format!("{trace_id_prefix:016x}{:016x}", self.root),
             "spanId": format!("{:016x}", self.id),
             "name": self.name,
             "kind": self.kind,

@@ -1,4 +1,4 @@
-//! The rules of the host's contract that random faults rarely exercise. Each test schedules a Raft cluster in virtual time.
+//! Tests the guarantees that `switchyard node` owes its consensus replica and that random faults rarely exercise. Each test drives a Raft cluster step by step in virtual time.
 
 use super::process::{HANG_TIMEOUT, Process, command, destination, empty_folder, init, read, request, write};
 use serde_json::{Value, json};

@@ -70,7 +70,7 @@ fn kill_repeatedly(protocol: &str, node_count: usize, kills: usize) {
     println!("{protocol}: {kills} kills, {torn} torn records, {} acknowledged writes", acknowledged.len());
 }
 
-/// SIGKILL rarely interrupts a system call, so the test appends the partial record that a power failure would leave.
+/// Appends the partial record that a power failure would leave. SIGKILL alone rarely interrupts a system call.
 fn append_torn_record(log: &Path, rng: &mut Rng) {
     let text = fs::read_to_string(log).unwrap();
     let record = text.lines().last().unwrap();

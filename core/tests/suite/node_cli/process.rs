@@ -11,7 +11,7 @@ use std::time::Duration;
 
 pub const PROGRAM: &str = env!("CARGO_BIN_EXE_switchyard");
 pub const NAMES: [&str; 3] = ["n0", "n1", "n2"];
-/// A test fails if its nodes print nothing for this long.
+/// The time without node output after which a test fails.
 pub const HANG_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// Empties and returns the folder of the current test.

@@ -1,4 +1,4 @@
-//! Single requests, to the millisecond.
+//! Tests the outcome and timing of individual client requests, to the millisecond.
 
 use super::{built_in, figures, incidents, parse, trace};
 use switchyard::causality::{Origin, chain};
@@ -9,7 +9,7 @@ use switchyard::scenario::Scenario;
 use switchyard::session::Session;
 use switchyard::trace::{EventKind, Incident};
 
-/// So many requests of 100 ms at once, to one worker.
+/// Returns a scenario in which `requests` requests of 100 ms each arrive at one worker simultaneously.
 fn burst(requests: usize, policies: &str, rest: &str) -> Scenario {
     parse(&format!(
         "nodes: [{{}}]\nworkload: [{{tasks: [{}]}}]\npolicies: {{{policies}}}\n{rest}",
@@ -17,19 +17,19 @@ fn burst(requests: usize, policies: &str, rest: &str) -> Scenario {
     ))
 }
 
-/// When and how each request ended, and what work was wasted.
-fn ends(scenario: &Scenario) -> String {
-    let told = incidents(scenario).into_iter().filter_map(|(at, incident)| match incident {
+/// Runs `scenario` and describes when and how each request ended, and how much work was wasted.
+/*>>outcomes*/ fn ends(scenario: &Scenario) -> String {
+    let descriptions = incidents(scenario).into_iter().filter_map(|(at, incident)| match incident {
         Incident::RequestAnswered { .. } => Some(format!("{at} ok")),
         Incident::RequestFailed { reason, .. } => Some(format!("{at} {reason:?}")),
         Incident::WorkWasted { work, .. } => Some(format!("{work} wasted")),
         _ => None,
     });
-    told.collect::<Vec<_>>().join(", ")
+    descriptions.collect::<Vec<_>>().join(", ")
 }
 
 #[test]
-fn each_request_ends_when_and_why_its_rules_say() {
+fn request_outcomes_and_times_follow_the_policies() {
     for (requests, policies, rest, expected) in [
         (2, "client: {timeout: 100ms}", "", "100 ok, 100 Timeout, 100ms wasted"),
         (3, "client: {timeout: 130ms, propagate: true}", "", "100 ok, 130 Timeout, 130 Timeout, 30ms wasted"),
@@ -73,17 +73,17 @@ fn a_hedged_copy_goes_to_another_worker_and_the_loser_is_cancelled() {
 }
 
 #[test]
-fn an_open_breaker_is_told_from_a_server_that_cannot_be_reached() {
+fn open_breaker_is_distinguished_from_an_unreachable_server() {
     let mut session = Session::new(built_in("breaker-or-outage", &[])).unwrap();
     session.seek(Time(15_000_000));
     let failures = session.view().metrics.clients().unwrap().failures.clone();
-    let told: Vec<_> = failures
+    let events: Vec<_> = failures
         .iter()
         .map(|count| serde_json::to_value(&session.trace().get(count.last.unwrap()).unwrap().kind).unwrap())
         .collect();
     let brief = |event: &serde_json::Value| format!("{} {} {}", event["event"], event["reason"], event["attempts"]);
     assert_eq!(
-        told.iter().map(brief).collect::<Vec<_>>(),
+        events.iter().map(brief).collect::<Vec<_>>(),
         [r#""request_failed" "breaker_open" 0"#, r#""request_failed" "unreachable" 1"#]
     );
     assert!(failures.iter().all(|count| chain(&session, count.last.unwrap()).unwrap().origin == Origin::Workload));
@@ -91,13 +91,13 @@ fn an_open_breaker_is_told_from_a_server_that_cannot_be_reached() {
         Failure::ALL
             .iter()
             .enumerate()
-            .all(|(place, (reason, key))| *reason as usize == place && serde_json::to_value(reason).unwrap() == *key)
+            .all(|(index, (reason, key))| *reason as usize == index && serde_json::to_value(reason).unwrap() == *key)
     );
 }
 
 #[test]
-fn lanes_meet_the_same_requests_whatever_they_retry() {
-    let firsts = |retry| {
+fn retry_policy_does_not_change_the_generated_requests() {
+    let first_attempt_work = |retry| {
         let trace = trace(&built_in("closed-loop", &[("policies.retry", retry)]));
         let mut by_client = vec![Vec::new(); 12];
         for event in trace.iter() {
@@ -110,13 +110,13 @@ fn lanes_meet_the_same_requests_whatever_they_retry() {
         }
         by_client.iter().map(|works| works[..10].to_vec()).collect::<Vec<_>>()
     };
-    assert_eq!(firsts("none"), firsts("full_jitter"));
+    assert_eq!(first_attempt_work("none"), first_attempt_work("full_jitter"));
 }
 
 #[test]
 fn the_lanes_of_every_built_in_scenario_race() {
-    let all = switchyard::builtin::SCENARIOS.iter().filter(|(_, text)| text.contains("\nlanes:"));
-    for scenario in all.map(|(key, _)| built_in(key, &[("until", "8s")])) {
+    let with_lanes = switchyard::builtin::SCENARIOS.iter().filter(|(_, text)| text.contains("\nlanes:"));
+    for scenario in with_lanes.map(|(key, _)| built_in(key, &[("until", "8s")])) {
         let settings: Vec<_> = scenario.lanes.iter().map(|lane| race::setting(lane).unwrap()).collect();
         let mut race = Race::new(&scenario, &settings, 1).unwrap();
         while !race.advance(10_000).unwrap() {}
@@ -133,9 +133,9 @@ fn a_loop_that_never_thinks_does_not_stop_the_clock() {
 }
 
 #[test]
-fn mistakes_are_told_with_their_place() {
-    let source = |more: &str| format!("workload: [{{service: {{fixed: 1s}}, think: {{fixed: 1s}}, limit: 1, {more}}}]");
-    let alarm = |more: &str| format!("until: 1s\nalarms: [{{name: a, {more}}}]");
+fn configuration_errors_report_their_location() {
+    let source = |fields: &str| format!("workload: [{{service: {{fixed: 1s}}, think: {{fixed: 1s}}, limit: 1, {fields}}}]");
+    let alarm = |fields: &str| format!("until: 1s\nalarms: [{{name: a, {fields}}}]");
     for (text, path, message) in [
         (source("calls: tasks"), "workload.0.calls", "form a cycle"),
         (source("calls: db"), "workload.0.calls", "no class"),

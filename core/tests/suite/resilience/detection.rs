@@ -1,4 +1,4 @@
-//! Detectors in a world.
+//! Tests of failure detectors in complete simulations.
 
 use super::{built_in, figures, incidents, parse, trace};
 use switchyard::detect::Detection;
@@ -14,23 +14,23 @@ fn cluster(detect: &str, script: &str) -> Scenario {
 
 fn verdicts(scenario: &Scenario) -> Vec<String> {
     let trace = trace(scenario);
-    let told = trace.iter().filter_map(|event| match event.kind {
+    let transitions = trace.iter().filter_map(|event| match event.kind {
         EventKind::NodeDown { node, .. } => Some(format!("{node} down")),
         EventKind::NodeUp { node } => Some(format!("{node} up")),
         _ => None,
     });
-    told.collect()
+    transitions.collect()
 }
 
 #[test]
-fn the_fixed_timeout_of_the_family_decides_as_the_short_spelling() {
+fn fixed_timeout_detector_matches_its_shorthand() {
     let events =
         |detect| trace(&built_in("detect-timeout", &[("policies.detect", detect)])).iter().cloned().collect::<Vec<_>>();
     assert!(events("{heartbeat: 1s, timeout: 1300ms}") == events("{fixed_timeout: {timeout: 1300ms}}"));
 }
 
 #[test]
-fn each_detector_gives_a_worker_up_and_takes_it_back() {
+fn each_detector_marks_a_worker_down_and_up_again() {
     for entry in Detection::TABLE {
         for [fault, end] in [["crash: w2", "restart: w2"], ["pause: w2", "resume: w2"], ["isolate: w2", "heal: all"]] {
             let scenario = cluster(entry.key, &format!("{{at: 5s, {fault}}}, {{at: 40s, {end}}}"));
@@ -50,13 +50,13 @@ fn any_detector_takes_over_from_any_other() {
 }
 
 #[test]
-fn swim_asks_others_and_a_suspect_refutes() {
+fn swim_probes_indirectly_and_suspects_refute() {
     let script = "{at: 1s, cut: {from: w1, to: control}}";
     assert_eq!(figures(&cluster("fixed_timeout", script), ["detector.false_alarms"]), [1.0]);
     assert_eq!(incidents(&cluster("swim", script)), []);
-    let alone = cluster("{swim: {indirect: 0, suspicion: 8}}", script);
-    let refuted = incidents(&alone).iter().filter(|(_, it)| matches!(it, Incident::SuspicionRefuted { .. })).count();
-    // A refutation reaches the control plane only as a rumour here, and a rumour may die out first.
+    let direct_only = cluster("{swim: {indirect: 0, suspicion: 8}}", script);
+    let refuted = incidents(&direct_only).iter().filter(|(_, incident)| matches!(incident, Incident::SuspicionRefuted { .. })).count();
+    // Here a refutation reaches the control plane only through gossip, which may die out first.
     assert!(refuted > 20, "{refuted}");
-    assert!(figures(&alone, ["detector.false_alarms"])[0] <= 1.0, "{refuted}");
+    assert!(figures(&direct_only, ["detector.false_alarms"])[0] <= 1.0, "{refuted}");
 }

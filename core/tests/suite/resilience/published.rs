@@ -1,4 +1,4 @@
-//! Runs against published results and formulas. They are long, so they run natively; `--nocapture` prints the figures.
+//! Checks simulations against published results and formulas. The tests are slow, so they run only natively. `--nocapture` prints the measured values.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -9,14 +9,14 @@ use switchyard::scenario::Scenario;
 use switchyard_support::scope::cases;
 
 #[track_caller]
-fn assert_near(what: &str, seen: f64, expected: f64, share: f64) {
-    println!("{what}: {seen:.5}, expected {expected:.5}");
-    assert!((seen / expected - 1.0).abs() <= share, "{what}: {seen}, expected {expected} within {share}");
+fn assert_near(label: &str, actual: f64, expected: f64, relative_tolerance: f64) {
+    println!("{label}: {actual:.5}, expected {expected:.5}");
+    assert!((actual / expected - 1.0).abs() <= relative_tolerance, "{label}: {actual}, expected {expected} within {relative_tolerance}");
 }
 
-/// Bronson et al. 2021. Ten seeds, 110 s after the stop: in how many it has recovered, and the mean seconds of outage.
+/// Reproduces the metastable failure of Bronson et al. 2021. Each expected row gives the number of seeds out of ten that have recovered 110 s after the stall, and bounds on the mean outage in seconds.
 #[test]
-fn one_retry_keeps_the_outage_and_each_cure_but_jitter_ends_it() {
+fn one_retry_sustains_the_outage_and_every_mitigation_except_jitter_ends_it() {
     let scenario = built_in("metastable", &[("until", "116s")]);
     let lanes =
         scenario.lanes.iter().map(String::as_str).chain(["retry=none", "client.propagate=true", "client.cancel=true"]);
@@ -32,26 +32,26 @@ fn one_retry_keeps_the_outage_and_each_cure_but_jitter_ends_it() {
         (10, 1, 3),
     ];
     assert_eq!(lanes.clone().count(), expected.len());
-    for (lane, (recovered, least, most)) in lanes.zip(expected) {
-        let sets = race::setting(lane).unwrap().sets;
+    for (lane, (recovered, min_outage, max_outage)) in lanes.zip(expected) {
+        let overrides = race::setting(lane).unwrap().sets;
         let scenario =
-            scenario.with(&sets.iter().map(|(path, value)| (&**path, &**value)).collect::<Vec<_>>()).unwrap();
+            scenario.with(&overrides.iter().map(|(path, value)| (&**path, &**value)).collect::<Vec<_>>()).unwrap();
         let runs: Vec<_> = (1..=10)
             .map(|seed| {
                 figures(&Scenario { seed, ..scenario.clone() }, ["clients.calm", "clients.outage", "clients.goodput"])
             })
             .collect();
-        let [outage, goodput] = [1, 2].map(|figure| runs.iter().map(|run| run[figure]).sum::<f64>() / 10.0);
-        let seen = runs.iter().filter(|run| run[0] >= 5.0).count();
-        println!("{lane}: {seen} recovered, {outage} s of outage, goodput {goodput:.1}");
-        assert!(seen == recovered, "{lane}");
-        assert!((f64::from(least)..=f64::from(most)).contains(&outage), "{lane}");
+        let [outage, goodput] = [1, 2].map(|metric_index| runs.iter().map(|run| run[metric_index]).sum::<f64>() / 10.0);
+        let recovered_count = runs.iter().filter(|run| run[0] >= 5.0).count();
+        println!("{lane}: {recovered_count} recovered, {outage} s of outage, goodput {goodput:.1}");
+        assert!(recovered_count == recovered, "{lane}");
+        assert!((f64::from(min_outage)..=f64::from(max_outage)).contains(&outage), "{lane}");
         assert!(if recovered == 0 { goodput < 4.0 } else { goodput > 63.0 }, "{lane}");
     }
 }
 
 #[test]
-fn a_short_stop_and_a_low_load_heal_by_themselves() {
+fn short_stall_or_low_load_recovers_unaided() {
     for set in [("script.0.stall.for", "300ms"), ("workload.0.arrivals.poisson.rate", "40")] {
         assert!(figures(&built_in("metastable", &[set]), ["clients.calm"])[0] > 20.0, "{set:?}");
     }
@@ -72,10 +72,10 @@ fn closed_loops_meet_mean_value_analysis() {
     }
 }
 
-/// Independent copies: P(T > t) = S(t) S(t − d). Percentiles are read from buckets that are 1.6 % wide.
+/// The expected values assume independent copies: P(T > t) = S(t) S(t − d), where S is the service time's survival function and d the hedging delay. Percentiles are read from buckets that are 1.6 % wide.
 #[test]
 fn hedging_at_the_p95_costs_a_twentieth_and_cuts_the_p99() {
-    for (service, p95, plain, hedged) in [
+    for (service, p95, unhedged, hedged) in [
         ("exponential: {mean: 1s}", 3.0, 4.61, 3.80),
         ("lognormal: {mean: 1.648721s, sigma: 1}", 5.18, 10.24, 6.67),
         ("pareto: {scale: 1s, shape: 1.5}", 7.37, 21.54, 9.61),
@@ -87,14 +87,14 @@ fn hedging_at_the_p95_costs_a_twentieth_and_cuts_the_p99() {
             figures(&scenario, ["clients.latency.p99", "clients.amplification"])
         };
         let [p99, attempts] = run(&format!("{{hedge: {{delay: {p95}s}}}}"));
-        assert_near(service, run("none")[0], plain, 0.05);
+        assert_near(service, run("none")[0], unhedged, 0.05);
         assert_near("hedged", p99, hedged, 0.03);
         assert_near("more attempts", attempts - 1.0, 0.05, 0.05);
     }
 }
 
 #[test]
-fn layers_amplify_as_the_formula_says() {
+fn retry_amplification_across_layers_matches_the_formula() {
     let scenario = parse(
         "nodes: [{cpu: 100}]\nerrors: {rate: 0.5}\nworkload:
   - {arrivals: {poisson: {rate: 10}}, service: {fixed: 1ms}, limit: 30000, calls: db, retry: {fixed: {attempts: 2}}}
@@ -105,20 +105,20 @@ fn layers_amplify_as_the_formula_says() {
     assert_near("failed", failed / 30_000.0, 0.015_625, 0.15);
 }
 
-/// Das, Gupta and Motivala, section 3.1. The control plane is a member too. One in a hundred crashes at a time, one at least.
+/// Checks SWIM against Das, Gupta and Motivala, section 3.1. The control plane counts as a member. Each run crashes 1 % of the members, and at least one.
 #[test]
 fn swim_suspects_after_e_over_e_minus_1_periods_at_a_constant_load() {
     for members in cases(vec![10_u64, 100], vec![10, 100, 1_000]) {
-        let quiet = format!(
+        let fault_free = format!(
             "until: 20.1s\nnodes: [{{count: {}}}]\npolicies: {{detect: {{swim: {{suspicion: 100}}}}}}",
             members - 1
         );
-        let [messages, false_alarms] = figures(&parse(&quiet), ["detector.messages", "detector.false_alarms"]);
+        let [messages, false_alarms] = figures(&parse(&fault_free), ["detector.messages", "detector.false_alarms"]);
         assert_eq!(messages, 2.0, "{members} members");
         assert_eq!(false_alarms, 0.0, "{members} members");
         let crashed = members.div_ceil(100);
         let script: Vec<_> = (1..=crashed).map(|node| format!("{{at: 1s, crash: w{node}}}")).collect();
-        let scenario = parse(&format!("{}\nscript: [{}]", quiet.replace("20.1s", "10s"), script.join(", ")));
+        let scenario = parse(&format!("{}\nscript: [{}]", fault_free.replace("20.1s", "10s"), script.join(", ")));
         let seeds = 600 / crashed;
         let sum: f64 = (0..seeds)
             .map(|seed| figures(&Scenario { seed, ..scenario.clone() }, ["detector.time_to_suspect"])[0])
@@ -126,12 +126,12 @@ fn swim_suspects_after_e_over_e_minus_1_periods_at_a_constant_load() {
         let expected = solve("failure_detection/swim", &json!({"n": members}))["first_detection_expected_periods"]
             .as_f64()
             .unwrap();
-        // Three standard errors of 600 crashes.
+        // The tolerance is three standard errors over 600 crashes.
         assert_near(&format!("{members} members"), sum / seeds as f64, expected, 0.075);
     }
 }
 
-/// Hayashibara et al.: with normal gaps, a threshold of φ errs on one heartbeat in 10^φ. A lognormal with a small σ is nearly normal.
+/// According to Hayashibara et al., if heartbeat intervals are normally distributed, a threshold of φ raises one false alarm in 10^φ heartbeats. A lognormal distribution with a small σ is nearly normal.
 #[test]
 fn phi_errs_ten_times_less_for_each_step_of_its_threshold() {
     for (threshold, seconds, expected) in [(1, 4_000, 0.1), (2, 10_000, 0.01), (3, 40_000, 0.001)] {
@@ -139,7 +139,7 @@ fn phi_errs_ten_times_less_for_each_step_of_its_threshold() {
             "until: {seconds}s\nnodes: [{{count: 8}}]\nnetwork: {{latency: {{lognormal: {{mean: 500ms, sigma: 0.02}}}}}}
 policies: {{detect: {{phi_accrual: {{formula: exact_normal, threshold: {threshold}, pause: 0, min_deviation: 0, window: 500}}}}}}"
         ));
-        // The first window holds the wide guesses of the start, and raises no alarm.
+        // Exclude the first window, which still contains the wide initial estimates and raises no alarms.
         let heartbeats = f64::from(8 * (seconds - 500));
         assert_near(
             &format!("φ = {threshold}"),

@@ -1,12 +1,12 @@
-//! Healing, alarms and spares in a world.
+//! Tests of self-healing rules, alarms and standby nodes in complete simulations.
 
 use super::{built_in, figures, incidents, parse, trace};
 use switchyard::export::alert_rules;
 use switchyard::trace::{EventKind, Incident};
 
 #[test]
-fn each_rule_mends_what_its_scenario_breaks() {
-    for (key, figure) in [
+fn each_healing_rule_improves_its_scenario() {
+    for (key, metric) in [
         ("poison-task", "clients.failed"),
         ("replace-node", "mean_waiting"),
         ("migration", "mean_waiting"),
@@ -15,9 +15,9 @@ fn each_rule_mends_what_its_scenario_breaks() {
         ("predicted-failure", "tally.requeued"),
         ("canary", "all.turnaround.p99"),
     ] {
-        let [[with], [without]] =
-            [&[][..], &[("policies.heal", "none")]].map(|sets| figures(&built_in(key, sets), [figure]));
-        assert!(with < 0.7 * without, "{key}: {with} with the rule, {without} without");
+        let [[with_rule], [without_rule]] =
+            [&[][..], &[("policies.heal", "none")]].map(|overrides| figures(&built_in(key, overrides), [metric]));
+        assert!(with_rule < 0.7 * without_rule, "{key}: {with_rule} with the rule, {without_rule} without");
     }
 }
 
@@ -34,7 +34,7 @@ fn budgets_keep_healing_from_doing_harm() {
 }
 
 #[test]
-fn a_good_canary_is_put_in_force_after_its_trial() {
+fn good_canary_is_promoted_after_its_trial() {
     let trace = trace(&built_in("canary", &[("policies.balance", "round_robin"), ("script.0.set_balance", "greedy")]));
     let changed = trace.iter().find(|event| matches!(event.kind, EventKind::PolicyChanged { .. }));
     assert_eq!(changed.map(|event| event.at.as_secs_f64()), Some(15.0));
@@ -49,7 +49,7 @@ policies: {detect: fixed_timeout, heal: {replace: {after: 1s}}}\nscript: [{at: 1
     assert_eq!(figures(&scenario, ["workers.w1.finished", "workers.w3.finished"]), [0.0, 1.0]);
 }
 
-/// Ten requests a second fail from 20 s to 40 s, each after a retry. At 27 s that is 70 of 269, just above 0.26.
+/// Ten requests per second fail from 20 s to 40 s, each after a retry. At 27 s, 70 of 269 requests have failed, a ratio just above 0.26.
 #[test]
 fn alarms_fire_and_resolve_at_the_right_second() {
     for (rule, expected) in [
@@ -70,7 +70,7 @@ script: [{{at: 20s, set_errors: {{rate: 1}}}}, {{at: 40s, set_errors: {{}}}}]"
         ));
         let changes = incidents(&scenario)
             .into_iter()
-            .filter(|(_, it)| matches!(it, Incident::AlarmFired { .. } | Incident::AlarmResolved { .. }));
+            .filter(|(_, incident)| matches!(incident, Incident::AlarmFired { .. } | Incident::AlarmResolved { .. }));
         assert_eq!(changes.map(|(at, _)| at / 1_000).collect::<Vec<_>>(), expected, "{rule}");
     }
 }

@@ -1,4 +1,4 @@
-//! Bad programs: each gets a message, and none outlives the command.
+//! Tests `switchyard test` with misbehaving programs: each produces an error message, and none outlives the command.
 
 use super::{FIXTURES, Folder, expect};
 use std::fs;
@@ -7,8 +7,8 @@ use std::process::Command;
 const LOG: &str = "the end of its log:\n    last words";
 const MESSAGE: &str = r#"{"src":"n0","dest":"n0","body":{}}"#;
 
-/// A test whose node runs `script` at its first request.
-fn bad(folder: &Folder, clock: &str, script: &str) -> Command {
+/// Returns a test command whose node runs the shell `script` on its first request.
+/*>>misbehaving_test*/ fn bad(folder: &Folder, clock: &str, script: &str) -> Command {
     let mut command = folder.test(&format!("{FIXTURES}/bad.sh"), &format!("-w echo --node-count 1 --clock {clock}"));
     command.arg(script);
     command
@@ -18,20 +18,20 @@ fn bad(folder: &Folder, clock: &str, script: &str) -> Command {
 fn a_file_that_cannot_be_run_is_named() {
     let folder = Folder::new();
     fs::write(folder.0.join("plain.py"), "").unwrap();
-    for (program, said) in [
+    for (program, expected) in [
         ("plain.py", "plain.py is not executable: run chmod +x"),
         ("missing.py", "missing.py cannot be found"),
         (".", "is not a file"),
         (&format!("{FIXTURES}/no-interpreter"), "a script must name its interpreter"),
     ] {
-        expect(&mut folder.test(program, "-w echo"), 255, &[said]);
+        expect(&mut folder.test(program, "-w echo"), 255, &[expected]);
     }
 }
 
 #[test]
-fn an_exit_or_a_bad_line_is_told_with_the_node_the_line_and_the_log() {
+fn exit_or_invalid_line_is_reported_with_node_line_and_log() {
     let folder = Folder::new();
-    for (script, what, line) in [
+    for (script, message, line) in [
         ("exit 3", "n0 exited with status 3", "Please echo"),
         ("printf half; kill -9 $$", "n0 was ended by signal: 9", "the line: half"),
         ("echo hello", "n0 printed a line that is not JSON", "the line: hello"),
@@ -45,7 +45,7 @@ fn an_exit_or_a_bad_line_is_told_with_the_node_the_line_and_the_log() {
         ("tr '\\0' x </dev/zero", "n0 printed more than 4 MB without ending the line", "the line: xxx"),
     ] {
         for clock in ["virtual", "real"] {
-            expect(&mut bad(&folder, clock, script), 255, &[what, line, LOG]);
+            expect(&mut bad(&folder, clock, script), 255, &[message, line, LOG]);
             assert_eq!(folder.read("node-logs/n0.log"), "last words\n");
         }
     }
@@ -61,10 +61,10 @@ fn a_flood_of_messages_ends_the_run_and_one_of_the_log_is_cut_off() {
 }
 
 #[test]
-fn a_node_that_hangs_is_given_up() {
+fn hanging_node_times_out() {
     let folder = Folder::new();
-    let said = ["because n0 did not become idle within", "error: n0 did not answer init within"];
-    expect(&mut folder.test("/bin/sleep", "600 -w echo --node-count 1 --hang-timeout 0.1"), 255, &said);
+    let expected = ["because n0 did not become idle within", "error: n0 did not answer init within"];
+    expect(&mut folder.test("/bin/sleep", "600 -w echo --node-count 1 --hang-timeout 0.1"), 255, &expected);
     let trickle = format!("while echo '{MESSAGE}'; do sleep 0.1; done");
     expect(bad(&folder, "virtual", &trickle).arg("--hang-timeout=0.5"), 255, &["n0 did not become idle within"]);
     let silent = r#"while echo '{"idle":null}'; do read -r _; done"#;
@@ -78,12 +78,12 @@ fn no_process_outlives_a_crash_or_ctrl_c() {
     use std::os::unix::process::ExitStatusExt as _;
 
     let folder = Folder::new();
-    let family = r#"trap '' INT TERM; sleep 600 &
+    let spawn_descendants = r#"trap '' INT TERM; sleep 600 &
         echo $$ $! $(setsid sh -c 'sleep 600 >&2 & echo $!') >"$FOLDER/ids""#;
     for (ending, signal) in
         [("echo bad", None), ("kill -INT $PPID", Some(libc::SIGINT)), ("kill $PPID", Some(libc::SIGTERM))]
     {
-        let mut command = bad(&folder, "real", &format!("{family}; {ending}; wait"));
+        let mut command = bad(&folder, "real", &format!("{spawn_descendants}; {ending}; wait"));
         #[allow(unsafe_code)] // a shell's background job inherits Ctrl-C as ignored
         // SAFETY: `signal` may be called between `fork` and `exec`.
         unsafe {

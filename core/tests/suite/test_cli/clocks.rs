@@ -1,10 +1,10 @@
-//! Virtual time for programs that know nothing of it, and the way back to real time.
+//! Tests virtual time with programs that are unaware of it, and the fallback to real time.
 
 use super::{FIXTURES, Folder, expect};
 use switchyard_support::scope::{cases, has_program};
 
-/// A node that is taken for idle too early answers at its next input, and the run lasts longer than 11 s.
-fn styles(file: &str, styles: &[&str]) {
+/// Asserts that the node in `file` passes in virtual time with each I/O style. A node wrongly considered idle would answer only at its next input, making the run last longer than 11 s.
+/*>>assert_styles_pass*/ fn styles(file: &str, styles: &[&str]) {
     let folder = Folder::new();
     for style in styles {
         let flags = format!("-w g-set --node-count {} --time-limit 1 --strict {style}", cases(1, 3));
@@ -47,15 +47,15 @@ fn a_seed_gives_the_same_history_under_faults_and_behind_a_shell() {
 }
 
 #[test]
-fn a_fall_back_to_real_time_says_why() {
+fn fallback_to_real_time_reports_its_reason() {
     let folder = Folder::new();
     let answer = r#"echo '{"src":"n0","dest":"c1","body":{"type":"generate_ok","in_reply_to":1,"id":'$$'}}'"#;
-    for (control, why) in [
+    for (control, reason) in [
         (r#"{"idle":null}"#, "because 2 runs of seed 0 part at message 3: in one, at"),
         (r#"{"clock":"real","why":"it is late"}"#, "because n0 asks for real time: it is late"),
     ] {
         let mut command = folder.test(&format!("{FIXTURES}/bad.sh"), "-w unique-ids --node-count 1 --time-limit 0.1");
         command.arg(format!("{answer}; [ -z \"$SWITCHYARD_SEED\" ] || echo '{control}'"));
-        expect(&mut command, 0, &[why, "Real time"]);
+        expect(&mut command, 0, &[reason, "Real time"]);
     }
 }

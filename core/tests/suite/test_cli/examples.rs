@@ -9,16 +9,16 @@ fn python(name: &str) -> String {
     format!("{EXAMPLES}/python/{name}.py")
 }
 
-/// Runs the first rows of the manual's table; without `--all`, for a shorter time.
+/// Runs the first `rows` rows of the manual's table of example nodes. The time limit is shortened unless the full suite (`--all`) is running.
 fn table(rows: usize, program: impl Fn(&str) -> String) {
     let folder = Folder::new();
     let table = fs::read_to_string(format!("{EXAMPLES}/examples.md")).unwrap();
     for row in table.lines().skip(2).take(rows) {
         let cells: Vec<_> = row.split('`').skip(1).step_by(2).collect();
-        let [workload, right, wrong, flags, _, words] = cells[..] else { panic!("{row}") };
+        let [workload, correct_node, faulty_node, flags, _, expected_reason] = cells[..] else { panic!("{row}") };
         let flags = |limit| format!("-w {workload} {flags} {}", cases(limit, ""));
-        expect(folder.test(&program(right), &flags("--time-limit 1")).arg("--strict"), 0, &["Valid: ", "Virtual time"]);
-        expect(&mut folder.test(&program(wrong), &flags("--time-limit 1.5")), 1, &["Invalid: ", words]);
+        expect(folder.test(&program(correct_node), &flags("--time-limit 1")).arg("--strict"), 0, &["Valid: ", "Virtual time"]);
+        expect(&mut folder.test(&program(faulty_node), &flags("--time-limit 1.5")), 1, &["Invalid: ", expected_reason]);
         assert!(folder.read("results.edn").ends_with(":valid? false}\n"));
     }
 }
@@ -48,8 +48,8 @@ fn a_node_in_rust_falls_back_to_real_time_and_passes() {
         &[],
     );
     let flags = cases("-w echo --node-count 2 --time-limit 0.5", "--challenge 3c --time-limit 5 --strict");
-    let said = ["because n0 does not ask for virtual time", "Valid: ", "cannot be repeated exactly"];
-    expect(&mut folder.test("./node", flags), 0, &said);
+    let expected = ["because n0 does not ask for virtual time", "Valid: ", "cannot be repeated exactly"];
+    expect(&mut folder.test("./node", flags), 0, &expected);
 }
 
 #[test]
@@ -75,7 +75,7 @@ fn the_exit_code_follows_maelstrom_unless_strict_is_given() {
     }
     let folder = Folder::new();
     let flood = python("broadcast_flood");
-    // n0 starts again without the value, and the read that is invoked last is that of n1.
+    // Node `n0` restarts without the value, and the last read invoked goes to `n1`.
     let script = r#"{"version":1,"seed":0,"faults":[{"from":"2s","until":"3s","effect":{"kill":0}}],
         "calls":[{"at":"1s","worker":1,"operation":{"broadcast":7}}]}"#;
     fs::write(folder.0.join("kill.json"), script).unwrap();

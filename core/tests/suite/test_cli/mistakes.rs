@@ -1,4 +1,4 @@
-//! Verdicts are about the node: what learners get wrong is named, and does not pass.
+//! Tests that `switchyard test` identifies learners' common mistakes and does not let them pass.
 
 use super::{EXAMPLES, FIXTURES, Folder, expect};
 use std::process::Command;
@@ -11,15 +11,15 @@ fn a_mistake_is_named() {
     }
     let folder = Folder::new();
     let node = format!("{FIXTURES}/mistakes.py");
-    for (flags, code, said) in [
+    for (flags, code, expected) in [
         ("no-reply-id -w echo --node-count 1 --time-limit 1", 1, "in_reply_to"),
         ("skips -w broadcast --node-count 3 --time-limit 1 --rate 20 --strict", 1, "n0 never learned"),
-        // It is right as long as no other run has its folder.
+        // A node that keeps its state in a file is correct as long as no other run shares its folder.
         ("file -w g-counter --node-count 1 --time-limit 1 --rate 20", 0, "Virtual time"),
     ] {
-        expect(&mut folder.test(&node, flags), code, &[said]);
+        expect(&mut folder.test(&node, flags), code, &[expected]);
     }
-    // This node ends only by the time limit, so that has to be short.
+    // A node that never flushes is stopped only by a timeout, so keep that short.
     let mut unflushed = folder.switchyard("test -w echo --node-count 1 --time-limit 1 --hang-timeout 2 no-flush --bin");
     expect(unflushed.arg(&node).env_remove("PYTHONUNBUFFERED"), 255, &["flush"]);
 }
@@ -30,9 +30,9 @@ fn a_wrong_node_fails_each_challenge() {
         return;
     }
     let folder = Folder::new();
-    let skips = format!("{FIXTURES}/mistakes.py");
-    expect(folder.switchyard("grade 3b --seed 0").arg(&skips), 3, &["FAIL", "n0 never learned"]);
-    let wrong = [
+    let skipping_node = format!("{FIXTURES}/mistakes.py");
+    expect(folder.switchyard("grade 3b --seed 0").arg(&skipping_node), 3, &["FAIL", "n0 never learned"]);
+    let faulty_nodes = [
         ("1", "echo_wrong"),
         ("2", "unique_ids_wrong"),
         ("3a", "echo"),
@@ -47,7 +47,7 @@ fn a_wrong_node_fails_each_challenge() {
         ("6b", "echo"),
         ("6c", "txn_rw_register_wrong"),
     ];
-    for (challenge, node) in wrong.into_iter().take(cases(1, usize::MAX)) {
+    for (challenge, node) in faulty_nodes.into_iter().take(cases(1, usize::MAX)) {
         expect(
             folder.switchyard("grade --seed 0").args([challenge, &format!("{EXAMPLES}/python/{node}.py")]),
             3,

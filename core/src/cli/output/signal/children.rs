@@ -1,32 +1,31 @@
 //! Child processes, none of which may outlive the program.
 //!
-//! Each leads a process group, which is killed as a whole. On Linux the program also becomes the parent of every orphan below it,
-//! and so finds the daemons that have left their groups.
+//! Each child leads a process group, which is killed as a whole. On Linux the program is also a subreaper: it adopts orphaned descendants, and so can find daemons that have left their groups.
 
 use std::ffi::{CStr, CString, c_int};
 use std::ptr;
 use std::sync::OnceLock;
 use std::sync::atomic::{AtomicI32, Ordering::SeqCst};
 
-/// The process groups; 0 marks a free place. 2 runs of 100 nodes need 200 places.
+/// The IDs of the live process groups; 0 marks a free slot. Two concurrent runs of 100 nodes need 200 slots.
 static GROUPS: [AtomicI32; 4_096] = [const { AtomicI32::new(0) }; _];
-/// The file that lists the program's children, and those that it has not started, such as the `tee` of a shell's `>(tee log)`.
+/// The path of the `/proc` file that lists this process's children, and the PIDs of inherited children that must not be killed, such as the `tee` in a shell's `>(tee log)`.
 static ADOPTION: OnceLock<(CString, Vec<i32>)> = OnceLock::new();
-/// How often the list of orphans is read, at most. Killing one makes orphans of its children.
+/// The maximum number of passes over the orphans. Several are needed, because killing a process orphans its children.
 const ROUNDS_MAX: usize = 100;
 
 /// A process group, which is killed when this is dropped or the program ends.
 pub struct ProcessGroup {
     id: i32,
-    /// None when the table is full: then only dropping kills it.
+    /// The group's slot in `GROUPS`, or `None` if the table was full. In that case only dropping kills the group.
     slot: Option<&'static AtomicI32>,
 }
 
 impl ProcessGroup {
-    /// The group that a child process leads.
-    pub fn of(leader: u32) -> Self {
+    /// Registers the process group led by the child with PID `leader`.
+    /*>>from_leader*/ pub fn of(leader: u32) -> Self {
         let id = leader.cast_signed();
-        Self { id, slot: GROUPS.iter().find(|place| place.compare_exchange(0, id, SeqCst, SeqCst).is_ok()) }
+        Self { id, slot: GROUPS.iter().find(|slot| slot.compare_exchange(0, id, SeqCst, SeqCst).is_ok()) }
     }
 
     pub fn signal(&self, signal: c_int) {
@@ -38,11 +37,11 @@ impl ProcessGroup {
 impl Drop for ProcessGroup {
     fn drop(&mut self) {
         kill(-self.id);
-        self.slot.inspect(|place| place.store(0, SeqCst));
+        self.slot.inspect(|slot| slot.store(0, SeqCst));
     }
 }
 
-/// To be called before a process is started. All that are left are then killed at the program's exit, or at a signal.
+/// Arranges for all remaining child processes to be killed on exit or on a signal. Must be called before a child is spawned.
 pub fn supervise() {
     extern "C" fn on_exit() {
         kill_groups();
@@ -55,19 +54,19 @@ pub fn supervise() {
             libc::prctl(libc::PR_SET_CHILD_SUBREAPER, 1 as libc::c_ulong);
             libc::atexit(on_exit);
         }
-        let list = CString::new(format!("/proc/self/task/{}/children", std::process::id())).expect("it has no NUL");
-        let foreign = read_pids(&list, &mut [0; _]).collect();
-        (list, foreign)
+        let children_file = CString::new(format!("/proc/self/task/{}/children", std::process::id())).expect("it has no NUL");
+        let inherited_pids = read_pids(&children_file, &mut [0; _]).collect();
+        (children_file, inherited_pids)
     });
 }
 
 /// Kills all groups, and then the orphans. Async-signal-safe.
 pub fn kill_groups() {
-    GROUPS.iter().map(|place| place.load(SeqCst)).filter(|id| *id > 0).for_each(|id| kill(-id));
-    let Some((list, foreign)) = ADOPTION.get() else { return };
+    GROUPS.iter().map(|slot| slot.load(SeqCst)).filter(|id| *id > 0).for_each(|id| kill(-id));
+    let Some((children_file, inherited_pids)) = ADOPTION.get() else { return };
     for _ in 0..ROUNDS_MAX {
         let mut buffer = [0; _];
-        let mut orphans = read_pids(list, &mut buffer).filter(|id| !foreign.contains(id)).peekable();
+        let mut orphans = read_pids(children_file, &mut buffer).filter(|id| !inherited_pids.contains(id)).peekable();
         if orphans.peek().is_none() {
             return;
         }
@@ -75,13 +74,13 @@ pub fn kill_groups() {
     }
 }
 
-/// Kills a process, or the group of a negative id, and waits until the children among them are gone.
+/// Kills the process `id`, or the group `-id` if `id` is negative, and reaps those killed processes that are our children.
 fn kill(id: i32) {
-    // SAFETY: `waitpid` takes a null pointer for a status that is not wanted.
+    // SAFETY: `waitpid` accepts a null status pointer.
     unsafe { while libc::kill(id, libc::SIGKILL) == 0 && libc::waitpid(id, ptr::null_mut(), 0) > 0 && id < 0 {} }
 }
 
-/// The ids at the beginning of a file, without an allocation. Each is followed by a space, unless the buffer has cut it short.
+/// Reads as many PIDs from `file` as fit in `buffer`, without allocating. A PID without a trailing space was truncated and is skipped.
 fn read_pids<'b>(file: &CStr, buffer: &'b mut [u8; 4_096]) -> impl Iterator<Item = i32> + use<'b> {
     // SAFETY: the path ends in NUL, and the length is the buffer's. If `open` fails, so do the other calls.
     let length = unsafe {
@@ -90,6 +89,6 @@ fn read_pids<'b>(file: &CStr, buffer: &'b mut [u8; 4_096]) -> impl Iterator<Item
         libc::close(descriptor);
         length.max(0).cast_unsigned()
     };
-    let words = str::from_utf8(&buffer[..length]).unwrap_or_default().split_inclusive(' ');
-    words.filter_map(|word| word.strip_suffix(' ')?.parse().ok()).filter(|id| *id > 0)
+    let tokens = str::from_utf8(&buffer[..length]).unwrap_or_default().split_inclusive(' ');
+    tokens.filter_map(|token| token.strip_suffix(' ')?.parse().ok()).filter(|id| *id > 0)
 }

@@ -1,4 +1,4 @@
-//! The calls of `sbatch` and `squeue`, whatever defaults the environment gives them.
+//! Invokes Slurm's `sbatch` and `squeue`, independently of the defaults that environment variables set for them.
 
 use anyhow::{Context as _, Result, anyhow, ensure};
 use serde::{Deserialize, Serialize};
@@ -7,18 +7,18 @@ use std::process::Command;
 use std::{env, fs};
 
 const FILE: &str = "submitted.json";
-/// The environment overrides a script's `#SBATCH` lines. These are the ones that the next call relies on.
+/// The environment variables to unset, because they would override `#SBATCH` lines that the next invocation relies on.
 const OVERRIDES: [&str; 5] =
     ["SBATCH_JOB_NAME", "SBATCH_ARRAY_INX", "SBATCH_OUTPUT", "SBATCH_ERROR", "SBATCH_OPEN_MODE"];
 
-/// The latest array of a sweep, kept in the folder of its parts until it has ended.
+/// A record of a sweep's latest job array, stored in the folder of its parts until the array has ended.
 #[derive(Serialize, Deserialize)]
 pub struct Submitted {
-    /// As `sbatch --parsable` prints it: `ID`, or `ID;CLUSTER`.
+    /// The job ID as `sbatch --parsable` prints it: `ID` or `ID;CLUSTER`.
     pub job: String,
-    /// The plan's seeds, and the number of parts.
+    /// The plan's number of seeds and the number of parts that they were split into.
     pub cut: (u32, u32),
-    /// How many trials were done before it.
+    /// The number of trials that were complete before the array was submitted.
     pub trials: usize,
 }
 
@@ -31,16 +31,15 @@ impl Submitted {
         crate::cli::output::write(Some(&folder.join(FILE)), &serde_json::to_string(self)?)
     }
 
-    /// Slurm gives an old id to a new job in time.
+    /// Deletes the record in `folder`, because Slurm eventually reuses job IDs.
     pub fn forget(folder: &Path) {
         let _ = fs::remove_file(folder.join(FILE));
     }
 }
 
-/// How many parts wait or run. An array is known by its id, since a site may rename it, or by its name, since a person may have
-/// submitted the script.
+/// Returns the number of parts that are pending or running. The array is matched by ID, because a cluster may rename jobs, or by name, because a user may have submitted the script manually.
 pub fn count_queued_parts(name: &str, submitted: Option<&Submitted>) -> Result<usize> {
-    let job = submitted.map_or("", |it| &it.job);
+    let job = submitted.map_or("", |submitted| &submitted.job);
     let (id, cluster) = job.split_once(';').map_or((job, None), |(id, cluster)| (id, Some(cluster)));
     let mut squeue = Command::new("squeue");
     // `--all` shows hidden partitions. `--jobs` would fail for a job that Slurm has forgotten.
@@ -49,26 +48,26 @@ pub fn count_queued_parts(name: &str, submitted: Option<&Submitted>) -> Result<u
     for (variable, _) in env::vars_os().filter(|(variable, _)| variable.as_encoded_bytes().starts_with(b"SQUEUE_")) {
         squeue.env_remove(variable);
     }
-    let is_ours = |line: &&str| line.trim().split_once(' ').is_some_and(|it| it.0 == id || it.1 == name);
+    let is_ours = |line: &&str| line.trim().split_once(' ').is_some_and(|(job_id, job_name)| job_id == id || job_name == name);
     Ok(call(&mut squeue)?.lines().filter(is_ours).count())
 }
 
-/// The job, as in [`Submitted`].
+/// Submits `script` and returns the job ID in the format of [`Submitted::job`].
 pub fn submit(script: &Path, folder: &Path) -> Result<String> {
     let mut sbatch = Command::new("sbatch");
     sbatch.arg("--parsable").arg(script).current_dir(folder);
     for variable in OVERRIDES {
         sbatch.env_remove(variable);
     }
-    let said = call(&mut sbatch).map_err(|error| {
+    let stdout = call(&mut sbatch).map_err(|error| {
         if error.to_string().contains("Invalid job array") {
             anyhow!("{error}: expected --parts below MaxArraySize of `scontrol show config`, by default 1001")
         } else {
             error
         }
     })?;
-    // A site's wrapper may print before it.
-    Ok(said.lines().next_back().unwrap_or_default().to_owned())
+    // Take the last line, because a cluster's `sbatch` wrapper may print other lines first.
+    Ok(stdout.lines().next_back().unwrap_or_default().to_owned())
 }
 
 fn call(command: &mut Command) -> Result<String> {
