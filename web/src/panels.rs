@@ -1,5 +1,4 @@
-//! The panels, behind one strip of tabs: under the stage, or in a low window in a drawer that they share with the inspector.
-//! On a phone the strip also leads to the stage.
+//! The panels and their tab strip. They appear under the stage or, in a short window, in a drawer shared with the inspector. On a phone the strip also has a button for the stage.
 
 mod events;
 pub mod gantt;
@@ -22,11 +21,11 @@ use switchyard_picture::panel::Tab;
 use switchyard_picture::text::Text;
 use yew::{Html, KeyboardEvent, classes, html};
 
-/// The panels.
+/// Renders the tab strip, the selected panel and the pinned panel, if any.
 pub fn panels(scene: &Scene) -> Html {
     let ui = &scene.ui;
-    let beside = pinned_tab(scene);
-    let turn = |pane: Pane, label: Text| {
+    let pinned = pinned_tab(scene);
+    let pane_button = |pane: Pane, label: Text| {
         let current = ui.pane == pane;
         html! {
             <button class={classes!("tab", "phone", current.then_some("current"))} aria-pressed={current.to_string()}
@@ -37,8 +36,8 @@ pub fn panels(scene: &Scene) -> Html {
         <section class="panels" aria-label={scene.translate(Text::Panels)}>
             { splitter::height_splitter(scene) }
             <div class="strip">
-                { turn(Pane::Stage, Text::Stage) }
-                { turn(Pane::Details, Text::Details) }
+                { pane_button(Pane::Stage, Text::Stage) }
+                { pane_button(Pane::Details, Text::Details) }
                 <div class="tabs" role="tablist" aria-label={scene.translate(Text::Panels)}>
                     { for tabs(scene).iter().map(|tab| tab_button(scene, *tab)) }
                 </div>
@@ -46,9 +45,9 @@ pub fn panels(scene: &Scene) -> Html {
                 <button class="plain square widen" data-testid="widen" title={scene.translate(Text::PanelWiden)} aria-label={scene.translate(Text::PanelWiden)}
                     aria-pressed={ui.has_wide_panel.to_string()} onclick={scene.on(Command::WidenPanel(!ui.has_wide_panel))}>{ icon("widen") }</button>
             </div>
-            <div class={classes!("pair", beside.map(|_| "two"))}>
+            <div class={classes!("pair", pinned.map(|_| "two"))}>
                 <div class="panel" role="tabpanel" id="panel" aria-labelledby={format!("tab-{}", ui.tab.key())}>{ body(scene, ui.tab) }</div>
-                if let Some(tab) = beside {
+                if let Some(tab) = pinned {
                     { splitter::width_splitter(scene) }
                     <section class="panel" id="panel-beside" data-testid="panel-beside" aria-label={scene.vocabulary().translate(tab.label())}>{ body(scene, tab) }</section>
                 }
@@ -59,7 +58,7 @@ pub fn panels(scene: &Scene) -> Html {
 
 macro_rules! bodies {
     ($($name:ident $key:literal $module:ident $applies:ident $still:ident;)*) => {
-        /// What a panel shows.
+        /// Renders the contents of the panel for `tab`.
         fn body(scene: &Scene, tab: Tab) -> Html {
             match tab { $(Tab::$name => $module::panel(scene),)* }
         }
@@ -68,12 +67,12 @@ macro_rules! bodies {
 
 switchyard_picture::panels!(bodies);
 
-/// The panel that stands beside the chosen one.
+/// Returns the tab that is pinned next to the selected one, if it is available in this run.
 fn pinned_tab(scene: &Scene) -> Option<Tab> {
     scene.ui.layout.pinned_beside(scene.ui.tab).filter(|tab| available_tabs(scene).contains(tab))
 }
 
-/// What puts a panel beside another: the chosen one goes to the right, and the next takes its place.
+/// Renders the pin controls. Pinning moves the selected panel to the right and selects the first other available tab.
 fn pin(scene: &Scene) -> Html {
     if let Some(tab) = pinned_tab(scene) {
         let others = available_tabs(scene).into_iter().filter(|other| *other != scene.ui.tab);
@@ -113,35 +112,35 @@ fn pin(scene: &Scene) -> Html {
     }
 }
 
-/// The tabs of the strip: all but the one that stands beside.
+/// Returns the tabs shown in the strip: all available tabs except the pinned one.
 fn tabs(scene: &Scene) -> Vec<Tab> {
-    let beside = pinned_tab(scene);
-    available_tabs(scene).into_iter().filter(|tab| Some(*tab) != beside).collect()
+    let pinned = pinned_tab(scene);
+    available_tabs(scene).into_iter().filter(|tab| Some(*tab) != pinned).collect()
 }
 
-/// The panels that this run has something to show in.
+/// Returns the tabs whose panels apply to the current run.
 pub fn available_tabs(scene: &Scene) -> Vec<Tab> {
-    // The panel of resilience stays while it is open, and says that there is nothing to show.
-    let has = |tab: &Tab| tab.applies(&scene.frame) || (*tab == Tab::Resilience && scene.ui.tab == *tab);
-    Tab::ALL.into_iter().filter(has).collect()
+    // The resilience panel stays available while it is open, and shows a notice if it is empty.
+    let is_available = |tab: &Tab| tab.applies(&scene.frame) || (*tab == Tab::Resilience && scene.ui.tab == *tab);
+    Tab::ALL.into_iter().filter(is_available).collect()
 }
 
 fn tab_button(scene: &Scene, tab: Tab) -> Html {
-    let all = tabs(scene);
+    let visible_tabs = tabs(scene);
     let current = scene.ui.tab == tab;
     let emit = scene.emit.clone();
     let onkeydown = move |event: KeyboardEvent| {
-        let place = all.iter().position(|other| *other == tab).unwrap_or(0);
+        let index = visible_tabs.iter().position(|other| *other == tab).unwrap_or(0);
         let next = match event.key().as_str() {
-            "ArrowRight" => (place + 1) % all.len(),
-            "ArrowLeft" => (place + all.len() - 1) % all.len(),
+            "ArrowRight" => (index + 1) % visible_tabs.len(),
+            "ArrowLeft" => (index + visible_tabs.len() - 1) % visible_tabs.len(),
             "Home" => 0,
-            "End" => all.len() - 1,
+            "End" => visible_tabs.len() - 1,
             _ => return,
         };
         event.prevent_default();
-        browser::focus(&format!("tab-{}", all[next].key()));
-        emit.emit(Command::ShowPanel(all[next]));
+        browser::focus(&format!("tab-{}", visible_tabs[next].key()));
+        emit.emit(Command::ShowPanel(visible_tabs[next]));
     };
     html! {
         <button key={tab.key()} class={classes!("tab", current.then_some("current"))} role="tab" id={format!("tab-{}", tab.key())}

@@ -1,8 +1,6 @@
-//! The stage: arrivals, gateway, control plane and workers, with messages on their way between them.
+//! The stage, which is the main animated view: arrivals, gateway, control plane and workers, and the messages in flight between them.
 //!
-//! Everything here that a person can read, focus or click is a component; what moves is painted by [`paint::Painter`] into
-//! the two drawings above and below the cards. The middle belongs to the control plane: one calm disc, or a [`ring`] of
-//! nodes where its ledger is replicated. A scenario with a subject of its own shows that subject's [`picture`] instead.
+//! Everything that can be read, focused or clicked is a component. Moving parts are painted by [`paint::Painter`] into two layers above and below the cards. The control plane is in the middle: a single disc, or a [`ring`] of nodes if its task ledger is replicated. A scenario about a specific topic shows that topic's [`picture`] instead.
 
 pub mod caption;
 mod style;
@@ -37,7 +35,7 @@ use switchyard_picture::{numbers, wording};
 use worker_card::WorkerCard;
 use yew::{Html, classes, html};
 
-/// The stage.
+/// Renders the stage with its caption and legend.
 pub fn stage(scene: &Scene) -> Html {
     html! {
         <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
@@ -53,33 +51,33 @@ pub fn stage(scene: &Scene) -> Html {
     }
 }
 
-/// Where everything stands and moves. There are two of it while two branches are compared, and what differs is marked.
+/// Renders the cluster and its animation layers. When two branches are compared, this is rendered once for each, with the differences marked.
 pub fn scene_view(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let side = scene.frame.side;
-    let shown = view.workers.iter().filter(|worker| worker.health != Health::Removed);
-    let mapped = shown.clone().count() > stage::CARDS_MAX;
-    let (size, mut room) = match shown.clone().count() {
+    let workers = view.workers.iter().filter(|worker| worker.health != Health::Removed);
+    let uses_tile_map = workers.clone().count() > stage::CARDS_MAX;
+    let (size, mut card_space) = match workers.clone().count() {
         0..FEW_WORKERS => (Some("few"), CardSpace::LARGE),
         FEW_WORKERS..=MANY_WORKERS => (None, CardSpace::SMALL),
         _ => (Some("many"), CardSpace::SMALL),
     };
     if view.binding == Binding::Late {
-        // No task waits at a worker: the queue stands in the middle.
-        room.slots = 0;
+        // Under late binding, tasks wait in the central queue and never at a worker.
+        card_space.slots = 0;
     }
     let unreachable = partitions::unreachable(view);
-    let cut_from = |site: Site| {
+    let partition_label = |site: Site| {
         let names =
             unreachable.get(&site)?.iter().map(|id| scene.frame.replica_name(*id)).collect::<Vec<_>>().join(" ");
         Some(scene.fill(Text::CutFrom, &[&names]))
     };
     // A lesson on consensus alone: no workload and no workers.
-    let bare = !view.control.is_empty() && view.workers.is_empty() && view.classes.is_empty();
-    let hosting = !view.services.is_empty();
-    let stop = roving_focus::tab_stop(&scene.ui, shown.clone().map(|worker| Selected::Worker(worker.id)), None);
+    let is_consensus_only = !view.control.is_empty() && view.workers.is_empty() && view.classes.is_empty();
+    let has_services = !view.services.is_empty();
+    let tab_stop = roving_focus::tab_stop(&scene.ui, workers.clone().map(|worker| Selected::Worker(worker.id)), None);
     html! {
-        <div ~style={mapped.then(|| format!("--weight:{}px", numbers::format_decimal(weight(scene), 1)))} class={classes!("yard", size, (!view.control.is_empty()).then_some("ringed"), bare.then_some("bare"), hosting.then_some("hosting"), (hosting && view.classes.is_empty()).then_some("taskless"))} id={side.id("yard")}>
+        <div ~style={uses_tile_map.then(|| format!("--weight:{}px", numbers::format_decimal(weight(scene), 1)))} class={classes!("yard", size, (!view.control.is_empty()).then_some("ringed"), is_consensus_only.then_some("bare"), has_services.then_some("hosting"), (has_services && view.classes.is_empty()).then_some("taskless"))} id={side.id("yard")}>
                 <svg class="layer" aria-hidden="true"><path class="rails" id={side.id("rails")} /><path class="edge" id={side.id("edge")} /></svg>
                 <section class="sources">
                     <h2>{ scene.translate(Text::Arrivals) }</h2>
@@ -87,11 +85,11 @@ pub fn scene_view(scene: &Scene) -> Html {
                         { for view.classes.iter().map(|class| html! {
                             <span key={class.id.0} class="client" data-site={format!("client-{}", class.id.0)}>
                                 <span class={format!("chip c-{}", class.id.0 % 8)}></span>{ scene.frame.class_name(scene.ui.lang, class.id) }
-                                { view.metrics.clients().map(|figures| resilience::marks(scene, figures, class.id)) }
+                                { view.metrics.clients().map(|metrics| resilience::marks(scene, metrics, class.id)) }
                             </span>
                         }) }
                     </div>
-                    { gateway(scene, cut_from(Site::Gateway)) }
+                    { gateway(scene, partition_label(Site::Gateway)) }
                 </section>
                 <section class="plane">
                     <h2>{ scene.translate(Text::ControlPlane) }</h2>
@@ -100,19 +98,19 @@ pub fn scene_view(scene: &Scene) -> Html {
                 </section>
                 <section class="workers">
                     <h2>{ scene.translate(Text::Workers) }</h2>
-                    if mapped {
+                    if uses_tile_map {
                         <tile_map::TileMap ..scene.clone() />
                     } else {
-                        <div class="grid" data-site="grid" data-group="" onkeydown={roving_focus::keys} ~style={columns(shown.clone().count())}>
-                            { for shown.map(|worker| html! {
-                                <WorkerCard key={worker.id.0} model={WorkerModel::of(worker, view, room, cut_from(Site::Worker(worker.id)))} lang={scene.ui.lang}
+                        <div class="grid" data-site="grid" data-group="" onkeydown={roving_focus::keys} ~style={columns(workers.clone().count())}>
+                            { for workers.map(|worker| html! {
+                                <WorkerCard key={worker.id.0} model={WorkerModel::of(worker, view, card_space, partition_label(Site::Worker(worker.id)))} lang={scene.ui.lang}
                                     differs={scene.frame.contrast.workers.contains(&worker.id)} {side}
-                                    chosen={scene.ui.selected == Selected::Worker(worker.id)} is_tab_stop={stop == Some(Selected::Worker(worker.id))} emit={scene.emit.clone()} />
+                                    chosen={scene.ui.selected == Selected::Worker(worker.id)} is_tab_stop={tab_stop == Some(Selected::Worker(worker.id))} emit={scene.emit.clone()} />
                             }) }
                         </div>
                     }
                 </section>
-                if mapped {
+                if uses_tile_map {
                     <canvas class="layer above swarm" id={side.id("swarm")} aria-hidden="true"></canvas>
                 }
                 <svg class="layer above" aria-hidden="true"><g class="marks" id={side.id("marks")}></g></svg>
@@ -120,32 +118,32 @@ pub fn scene_view(scene: &Scene) -> Html {
     }
 }
 
-/// How heavy the edge between the control plane and many workers is: by the messages of the last second.
-fn weight(scene: &Scene) -> f64 {
+/// Returns the stroke width of the edge between the control plane and the worker map. The width grows logarithmically with the worker messages of the last second.
+/*>>edge_width*/ fn weight(scene: &Scene) -> f64 {
     let trace = scene.frame.trace();
     let now = scene.frame.view.now;
     let recent = trace.until(scene.frame.view.next).rev().take_while(|event| event.at.0 + SECOND > now.0);
-    let passes = |event: &&Event| match event.kind {
+    let is_worker_message = |event: &&Event| match event.kind {
         EventKind::MessageSent { to, .. } => matches!((event.site, to), (Site::Worker(_), _) | (_, Site::Worker(_))),
         _ => false,
     };
-    let messages = recent.filter(passes).count();
+    let messages = recent.filter(is_worker_message).count();
     1.5 + f64::from(usize::BITS - messages.leading_zeros())
 }
 
 fn columns(workers: usize) -> String {
-    let (wide, narrow) = column_counts(workers);
-    format!("--columns:{wide};--fewer:{narrow}")
+    let (wide_columns, narrow_columns) = column_counts(workers);
+    format!("--columns:{wide_columns};--fewer:{narrow_columns}")
 }
 
-fn gateway(scene: &Scene, cut: Option<String>) -> Html {
+fn gateway(scene: &Scene, partition_label: Option<String>) -> Html {
     let view = &scene.frame.view;
     let [balancer, queue] = policies_label(view, scene.ui.lang);
     let chosen = scene.ui.selected == Selected::Gateway;
     html! {
         <button class={classes!("post", chosen.then_some("chosen"))} id={scene.frame.side.id("at-gateway")} data-site="gateway" data-about="gateway" data-testid="gateway"
             aria-pressed={chosen.to_string()} onclick={inspect(&scene.emit, Selected::Gateway)}>
-            <strong>{ scene.translate(Text::Gateway) }{ cut_mark(cut.as_deref()) }</strong>
+            <strong>{ scene.translate(Text::Gateway) }{ cut_mark(partition_label.as_deref()) }</strong>
             <span>{ balancer }</span>
             <span>{ queue }</span>
             <span class="rate">{ scene.fill(Text::GatewayThroughput, &[&numbers::format_rate(view.metrics.throughput)]) }</span>
@@ -153,27 +151,27 @@ fn gateway(scene: &Scene, cut: Option<String>) -> Html {
     }
 }
 
-/// The control plane as one thing.
+/// Renders an unreplicated control plane as a single disc.
 fn control(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let chosen = scene.ui.selected == Selected::Control;
-    let (big, small) = ledger_count(view);
+    let (count, count_label) = ledger_count(view);
     html! {
         <button class={classes!("disc", chosen.then_some("chosen"))} id={scene.frame.side.id("at-ledger")} data-site="hub" data-about="ledger" data-testid="control"
             aria-pressed={chosen.to_string()} onclick={inspect(&scene.emit, Selected::Control)}>
             <strong>{ scene.translate(Text::Ledger) }</strong>
-            <span class={classes!("big", (big.chars().count() > 7).then_some("long"))}>{ big }</span>
-            <span class="small">{ scene.translate(small) }</span>
+            <span class={classes!("big", (count.chars().count() > 7).then_some("long"))}>{ count }</span>
+            <span class="small">{ scene.translate(count_label) }</span>
         </button>
     }
 }
 
-/// The central queue of late binding: tasks that wait for a worker, and containers that wait for a node.
+/// Renders the central queue of late binding: tasks waiting for a worker and containers waiting for a node.
 fn central_queue(scene: &Scene, queue: &QueueView) -> Html {
     let now = scene.frame.view.now;
     let containers = &scene.frame.view.containers;
     let pending = || containers.iter().filter(|container| container.status == ContainerStatus::Pending);
-    let said = match queue.length + pending().count() {
+    let label = match queue.length + pending().count() {
         0 => scene.translate(Text::NoneWaitsHere).to_owned(),
         count => scene.fill(Text::CentralQueue, &[&count.to_string()]),
     };
@@ -191,39 +189,39 @@ fn central_queue(scene: &Scene, queue: &QueueView) -> Html {
                         onclick={scene.on(Command::Select(Selected::Container(container.id)))} />
                 }) }
             </div>
-            <span class="small">{ said }</span>
+            <span class="small">{ label }</span>
         </div>
     }
 }
 
-/// What the boxes on the cards mean.
+/// Renders the legend entries for container statuses.
 fn container_legend(scene: &Scene) -> Html {
-    let shown =
+    let statuses =
         [ContainerStatus::Pulling, ContainerStatus::Started, ContainerStatus::Ready, ContainerStatus::BackingOff];
     let item = |status: ContainerStatus| {
         html! {
             <li><span class={format!("crate c-0 {}", container_class(status))}></span>{ scene.translate(wording::container::status_text(status)) }</li>
         }
     };
-    html! { <>{ for shown.into_iter().map(item) }</> }
+    html! { <>{ for statuses.into_iter().map(item) }</> }
 }
 
-/// What the marks mean.
+/// Renders the legend of the stage's symbols.
 fn legend(scene: &Scene) -> Html {
     let view = &scene.frame.view;
-    let mark = |class: &'static str, radius: &'static str, text: Text| {
+    let message_item = |class: &'static str, radius: &'static str, text: Text| {
         html! {
             <li><svg class="sample" viewBox="0 0 14 14" aria-hidden="true"><circle cx="7" cy="7" r={radius} {class} /></svg>
                 { scene.translate(text) }</li>
         }
     };
-    let sign = |path: &'static str, text: Text| {
+    let reply_item = |path: &'static str, text: Text| {
         html! {
             <li class="rare"><svg class="sample" viewBox="-7 -7 14 14" aria-hidden="true"><circle r="4.5" class="reply" />
                 <path class="sign" d={path} /></svg>{ scene.translate(text) }</li>
         }
     };
-    let health = |class: &'static str, text: Text| {
+    let health_item = |class: &'static str, text: Text| {
         html! {
             <li class="rare"><span class={classes!("swatch", class)}></span>{ scene.translate(text) }</li>
         }
@@ -231,12 +229,12 @@ fn legend(scene: &Scene) -> Html {
     html! {
         <ul class="legend" tabindex="0" aria-label={scene.translate(Text::Legend)}>
             if !view.services.is_empty() { { container_legend(scene) } }
-            { mark("request", "5", Text::Request) }
-            { mark("reply", "4.5", Text::Reply) }
-            { mark("heartbeat", "2.5", Text::Heartbeat) }
+            { message_item("request", "5", Text::Request) }
+            { message_item("reply", "4.5", Text::Reply) }
+            { message_item("heartbeat", "2.5", Text::Heartbeat) }
             if !view.control.is_empty() {
-                { sign(message::PLUS, Text::Granted) }
-                { sign(message::MINUS, Text::Refused) }
+                { reply_item(message::PLUS, Text::Granted) }
+                { reply_item(message::MINUS, Text::Refused) }
             }
             if !view.control.is_empty() { { ring::legend(scene) } }
             { for view.classes.iter().take(8).map(|class| html! {
@@ -247,9 +245,9 @@ fn legend(scene: &Scene) -> Html {
             }
             if view.metrics.clients().is_some() { <li><span class="chip c-0 age-3"></span>{ scene.translate(Text::Abandoned) }</li> }
             if view.workers.len() > stage::CARDS_MAX { { tile_map::legend(scene) } }
-            { health("crashed", Text::Crashed) }
-            { health("paused", Text::Paused) }
-            { health("slow", Text::Slow) }
+            { health_item("crashed", Text::Crashed) }
+            { health_item("paused", Text::Paused) }
+            { health_item("slow", Text::Slow) }
         </ul>
     }
 }

@@ -1,6 +1,6 @@
-//! The event list, which is the page's text alternative. Only the lines in sight are in the document, however long the run.
+//! The event list, which is the page's text alternative. The list is virtualised: only visible lines are in the DOM, however long the run.
 //!
-//! While time passes, the list follows it; a reader who scrolls away is left in peace until they come back to now.
+//! During playback the list scrolls to the current event. Scrolling away suspends this until the user scrolls back to the current event.
 
 use crate::browser;
 use crate::state::{Command, Scene, Selection, about_event};
@@ -14,19 +14,21 @@ use switchyard_picture::{timeline, wording};
 use web_sys::{Element, HtmlInputElement};
 use yew::{Component, Context, Html, InputEvent, NodeRef, TargetCast, classes, html};
 
-/// The height of a line in pixels, as in the style sheets: for a pointer, and for a finger.
-const LINE_HEIGHTS: [usize; 2] = [26, 44];
-/// Lines kept ready above and below those in sight.
+/// Line height in pixels for mouse input. Must match the style sheets.
+const LINE_HEIGHT: usize = 26;
+/// Line height in pixels on touch devices. Must match the style sheets.
+const TOUCH_LINE_HEIGHT: usize = 44;
+/// Number of extra lines rendered above and below the visible ones.
 const OVERSCAN: usize = 6;
-/// The tallest list in pixels: browsers lose precision beyond. Longer runs show their newest part.
+/// Maximum list height in pixels, above which browsers lose precision. Longer runs show only their newest events.
 const HEIGHT_MAX: usize = 8_000_000;
 
-/// The panel.
+/// Renders the event list panel.
 pub fn panel(scene: &Scene) -> Html {
     html! { <Events key="events" ..scene.clone() /> }
 }
 
-/// Groups of kinds to choose from.
+/// A category of events that the list can be filtered by.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Kind {
     #[default]
@@ -52,17 +54,17 @@ impl Kind {
         (Self::Resilience, Text::Resilience),
     ];
 
-    fn of(kind: &EventKind) -> Self {
+    /*>>from_event_kind*/ fn of(kind: &EventKind) -> Self {
         match kind {
             EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. } | EventKind::MessageDropped { .. } => {
                 Self::Messages
             }
-            EventKind::Resilience(what) if let Incident::Elastic(what) = **what => match what {
+            EventKind::Resilience(incident) if let Incident::Elastic(adjustment) = **incident => match adjustment {
                 Adjustment::ReplicasDecided { .. } => Self::Containers,
                 Adjustment::ReadMisdirected { .. } => Self::Tasks,
                 _ => Self::Nodes,
             },
-            EventKind::Resilience(what) if matches!(**what, Incident::Batch(_)) => Self::Tasks,
+            EventKind::Resilience(incident) if matches!(**incident, Incident::Batch(_)) => Self::Tasks,
             EventKind::Resilience(_) => Self::Resilience,
             EventKind::PolicyChanged { .. } => Self::Policies,
             EventKind::NodeCrashed { .. }
@@ -88,7 +90,7 @@ impl Kind {
     }
 }
 
-/// What the list is asked for.
+/// The criteria that an event must match to be listed.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Filter {
     query: String,
@@ -96,19 +98,19 @@ struct Filter {
     scope: Scope,
 }
 
-/// Whose events are asked for.
+/// A filter on the location or subject of an event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Scope {
     #[default]
     Anywhere,
-    /// Those about what is selected.
+    /// Events about the current selection.
     Selected(Selection),
-    /// Those that happened here, or to it.
+    /// Events that happened at the given site or, for a worker, that affected it.
     At(Site),
 }
 
 impl Scope {
-    /// How the chooser spells it.
+    /// Returns the `value` of this scope's option in the drop-down list.
     fn key(self) -> String {
         match self {
             Self::Anywhere => String::new(),
@@ -130,7 +132,7 @@ impl Scope {
     }
 }
 
-/// The places of a run, as the chooser lists them.
+/// Returns the scopes of the current run with their labels, in drop-down order.
 fn scopes(scene: &Scene) -> Vec<(Scope, String)> {
     let frame = &scene.frame;
     let lang = scene.ui.lang;
@@ -140,12 +142,12 @@ fn scopes(scene: &Scene) -> Vec<(Scope, String)> {
     let control = view.control.iter().map(|node| Site::Control(node.id));
     let workers = view.workers.iter().map(|worker| Site::Worker(worker.id));
     let sites = clients.chain(gateway).chain(control).chain(workers);
-    let at = |site| (Scope::At(site), scene.fill(Text::FilterNode, &[&wording::site_name(frame, lang, site)]));
-    let all = [
+    let site_scope = |site| (Scope::At(site), scene.fill(Text::FilterNode, &[&wording::site_name(frame, lang, site)]));
+    let general_scopes = [
         (Scope::Anywhere, scene.translate(Text::AnyNode).to_owned()),
         (Scope::Selected(scene.ui.selection()), scene.translate(Text::FilterSelected).to_owned()),
     ];
-    all.into_iter().chain(sites.map(at)).collect()
+    general_scopes.into_iter().chain(sites.map(site_scope)).collect()
 }
 
 impl Filter {
@@ -157,7 +159,7 @@ impl Filter {
     }
 }
 
-/// What the list is told.
+/// A message to the [`Events`] component.
 pub enum Msg {
     Query(String),
     Kind(usize),
@@ -167,18 +169,18 @@ pub enum Msg {
     Drawn,
 }
 
-/// The panel.
+/// The event list component.
 pub struct Events {
     filter: Filter,
     scan: EventScan,
     list: NodeRef,
-    /// The height of a line.
+    /// Line height in pixels.
     line_height: usize,
-    /// First line in sight and how many are.
+    /// Index of the first visible line, and the number of visible lines.
     visible_range: (usize, usize),
-    /// True while the list follows time.
+    /// Whether the list scrolls automatically to the current event.
     follows: bool,
-    /// Where the list was scrolled to when it last followed: it stands elsewhere when the reader scrolled.
+    /// Scroll offset after the last automatic scroll. A different offset means that the user has scrolled.
     last_scroll_top: i32,
 }
 
@@ -188,7 +190,7 @@ impl Component for Events {
 
     fn create(cx: &Context<Self>) -> Self {
         let (filter, scan, list) = <(Filter, EventScan, NodeRef)>::default();
-        let line_height = LINE_HEIGHTS[usize::from(browser::is_touch_device())];
+        let line_height = if browser::is_touch_device() { TOUCH_LINE_HEIGHT } else { LINE_HEIGHT };
         let mut events =
             Self { filter, scan, list, line_height, visible_range: (0, 16), follows: true, last_scroll_top: -1 };
         events.find(cx);
@@ -197,11 +199,11 @@ impl Component for Events {
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Query(words) => self.filter.query = words.trim().to_ascii_lowercase(),
-            Msg::Kind(place) => self.filter.kind = Kind::ALL.get(place).map_or(Kind::All, |kind| kind.0),
+            Msg::Query(query) => self.filter.query = query.trim().to_ascii_lowercase(),
+            Msg::Kind(index) => self.filter.kind = Kind::ALL.get(index).map_or(Kind::All, |kind| kind.0),
             Msg::Scope(key) => {
-                let found = scopes(cx.props()).into_iter().find(|(place, _)| place.key() == key);
-                self.filter.scope = found.map_or(Scope::Anywhere, |(place, _)| place);
+                let found = scopes(cx.props()).into_iter().find(|(scope, _)| scope.key() == key);
+                self.filter.scope = found.map_or(Scope::Anywhere, |(scope, _)| scope);
             }
             Msg::Follow => {
                 self.follows = !self.follows;
@@ -231,7 +233,7 @@ impl Component for Events {
             self.scan.restart();
         }
         let selection = cx.props().ui.selection();
-        if matches!(self.filter.scope, Scope::Selected(known) if known != selection) {
+        if matches!(self.filter.scope, Scope::Selected(previous) if previous != selection) {
             self.filter.scope = Scope::Selected(selection);
             self.scan.restart();
         }
@@ -242,9 +244,9 @@ impl Component for Events {
     fn rendered(&mut self, cx: &Context<Self>, _first: bool) {
         let Some(list) = self.list.cast::<Element>() else { return };
         if self.follows {
-            let wanted = (self.current_line(cx) * self.line_height) as i32 - list.client_height();
-            if list.scroll_top() != wanted.max(0) {
-                list.set_scroll_top(wanted.max(0));
+            let scroll_top = (self.current_line(cx) * self.line_height) as i32 - list.client_height();
+            if list.scroll_top() != scroll_top.max(0) {
+                list.set_scroll_top(scroll_top.max(0));
             }
             self.last_scroll_top = list.scroll_top();
         }
@@ -255,30 +257,30 @@ impl Component for Events {
 }
 
 impl Events {
-    /// Notes which lines are in sight. True when they are others than before.
+    /// Updates `visible_range` and `follows` from the scroll position. Returns whether the range changed.
     fn update_visible_range(&mut self, cx: &Context<Self>) -> bool {
         let Some(list) = self.list.cast::<Element>() else { return false };
         let first = list.scroll_top().max(0) as usize / self.line_height;
-        let sight = (first, list.client_height().max(0) as usize / self.line_height + 2);
+        let count = list.client_height().max(0) as usize / self.line_height + 2;
         if list.scroll_top() != self.last_scroll_top {
-            self.follows = (sight.0..=sight.0 + sight.1).contains(&self.current_line(cx));
+            self.follows = (first..=first + count).contains(&self.current_line(cx));
         }
-        std::mem::replace(&mut self.visible_range, sight) != sight
+        std::mem::replace(&mut self.visible_range, (first, count)) != (first, count)
     }
 
-    /// Reads what happened since.
-    fn find(&mut self, cx: &Context<Self>) {
+    /// Applies the filter to the events added since the last scan.
+    /*>>scan_new_events*/ fn find(&mut self, cx: &Context<Self>) {
         let scene = cx.props();
         let filter = &self.filter;
         self.scan.update(&scene.frame, |event| filter.matches(scene, event));
     }
 
-    /// The line of now.
+    /// Returns the line index that corresponds to the current simulated time.
     fn current_line(&self, cx: &Context<Self>) -> usize {
         self.scan.count_before(cx.props().frame.view.next).saturating_sub(self.hidden_count())
     }
 
-    /// Found events too old for the list.
+    /// Returns how many of the oldest matching events are omitted to stay within `HEIGHT_MAX`.
     fn hidden_count(&self) -> usize {
         self.scan.len().saturating_sub(HEIGHT_MAX / self.line_height)
     }
@@ -288,21 +290,21 @@ impl Events {
         let oninput = link.callback(|event: InputEvent| {
             Msg::Query(event.target_dyn_into::<HtmlInputElement>().map_or_else(String::new, |input| input.value()))
         });
-        let chosen = |event: &yew::Event| browser::selected_value(event)?.parse().ok();
-        let onkind = link.callback(move |event| Msg::Kind(chosen(&event).unwrap_or(0)));
-        let onplace = link.callback(move |event| Msg::Scope(browser::selected_value(&event).unwrap_or_default()));
+        let selected_index = |event: &yew::Event| browser::selected_value(event)?.parse().ok();
+        let on_kind_change = link.callback(move |event| Msg::Kind(selected_index(&event).unwrap_or(0)));
+        let on_scope_change = link.callback(move |event| Msg::Scope(browser::selected_value(&event).unwrap_or_default()));
         html! {
             <div class="filters">
                 <input type="search" id="event-filter" data-testid="event-filter" placeholder={scene.translate(Text::FilterHint)}
                     aria-label={scene.translate(Text::Filter)} {oninput} />
-                <select aria-label={scene.translate(Text::KindAll)} data-testid="event-kind" onchange={onkind}>
-                    { for Kind::ALL.iter().enumerate().map(|(place, kind)| html! {
-                        <option value={place.to_string()} selected={self.filter.kind == kind.0}>{ scene.translate(kind.1) }</option>
+                <select aria-label={scene.translate(Text::KindAll)} data-testid="event-kind" onchange={on_kind_change}>
+                    { for Kind::ALL.iter().enumerate().map(|(index, kind)| html! {
+                        <option value={index.to_string()} selected={self.filter.kind == kind.0}>{ scene.translate(kind.1) }</option>
                     }) }
                 </select>
-                <select aria-label={scene.translate(Text::Node)} data-testid="event-place" onchange={onplace}>
-                    { for scopes(scene).into_iter().map(|(place, name)| html! {
-                        <option key={place.key()} value={place.key()} selected={self.filter.scope.key() == place.key()}>{ name }</option>
+                <select aria-label={scene.translate(Text::Node)} data-testid="event-place" onchange={on_scope_change}>
+                    { for scopes(scene).into_iter().map(|(scope, name)| html! {
+                        <option key={scope.key()} value={scope.key()} selected={self.filter.scope.key() == scope.key()}>{ name }</option>
                     }) }
                 </select>
                 <button class="plain boxed" aria-pressed={self.follows.to_string()} data-testid="event-follow" title={scene.translate(Text::FollowHint)}

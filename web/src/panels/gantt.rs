@@ -1,7 +1,6 @@
-//! The panel of the Gantt chart: the nodes' names, and the ways to choose a bar.
+//! The Gantt chart panel: the node names, and selection of bars by pointer or keyboard.
 //!
-//! All bars together are one stop of the tab key. Arrows go from bar to bar, along a row and to the rows beside it; Enter
-//! goes to the moment when the bar began.
+//! The bars share a single tab stop. Arrow keys move the focus along a row or to adjacent rows, and Enter seeks to the start of the focused bar.
 
 use crate::browser;
 use crate::state::{Command, Scene, Selected, about_attribute, filter_callback};
@@ -21,53 +20,55 @@ use web_sys::Element;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, MouseEvent, TargetCast, html};
 
 /// The height of the time axis.
-const AXIS: f64 = 20.0;
-/// Lanes share this height in pixels, and each gets at least and at most so much of it.
-const CHART: u32 = 176;
-const LANE: [u32; 2] = [9, 30];
+/*>>AXIS_HEIGHT*/ const AXIS: f64 = 20.0;
+/// Target height of all lanes together, in pixels.
+/*>>CHART_HEIGHT*/ const CHART: u32 = 176;
+/// Minimum height of one lane, in pixels.
+const LANE_HEIGHT_MIN: u32 = 9;
+/// Maximum height of one lane, in pixels.
+const LANE_HEIGHT_MAX: u32 = 30;
 
-/// The id of the bar that the tab key leads to.
+/// DOM ID of the element that acts as the chart's tab stop.
 const TAB_STOP_ID: &str = "gantt-stop";
 
-/// The panel.
+/// Renders the Gantt chart panel.
 pub fn panel(scene: &Scene) -> Html {
     html! { <Gantt key="gantt" ..scene.clone() /> }
 }
 
-/// What the chart is told.
+/// A message to the [`Gantt`] component.
 pub enum Msg {
-    /// An arrow was pressed.
-    Go(FocusMove),
-    /// The bar that this event began has the focus.
+    /// A navigation key was pressed.
+    /*>>MoveFocus*/ Go(FocusMove),
+    /// The bar started by the given event received the focus.
     Focus(Seq),
 }
 
 impl FocusMove {
-    /// The bar that lies this way from `here`; none at the edge.
-    fn bar<'a>(self, here: &Span, spans: &[&'a Span]) -> Option<&'a Span> {
-        let row = spans.iter().copied().filter(|span| span.node == here.node);
-        let others = spans.iter().copied().filter(|span| span.node != here.node);
-        let nearest = |span: &&Span| span.start.0.abs_diff(here.start.0);
+    /// Returns the bar reached by moving from `current` in this direction, or `None` at the edge of the chart.
+    /*>>target_span*/ fn bar<'a>(self, current: &Span, spans: &[&'a Span]) -> Option<&'a Span> {
+        let row = spans.iter().copied().filter(|span| span.node == current.node);
+        let others = spans.iter().copied().filter(|span| span.node != current.node);
+        let distance = |span: &&Span| span.start.0.abs_diff(current.start.0);
         match self {
-            Self::Left => row.filter(|span| span.started < here.started).max_by_key(|span| span.started),
-            Self::Right => row.filter(|span| span.started > here.started).min_by_key(|span| span.started),
+            Self::Left => row.filter(|span| span.started < current.started).max_by_key(|span| span.started),
+            Self::Right => row.filter(|span| span.started > current.started).min_by_key(|span| span.started),
             Self::First => row.min_by_key(|span| span.started),
             Self::Last => row.max_by_key(|span| span.started),
             Self::Up => {
-                others.filter(|span| span.node < here.node).min_by_key(|span| (Reverse(span.node), nearest(span)))
+                others.filter(|span| span.node < current.node).min_by_key(|span| (Reverse(span.node), distance(span)))
             }
-            Self::Down => others.filter(|span| span.node > here.node).min_by_key(|span| (span.node, nearest(span))),
+            Self::Down => others.filter(|span| span.node > current.node).min_by_key(|span| (span.node, distance(span))),
         }
     }
 }
 
-/// The panel.
+/// The Gantt chart component.
 #[derive(Default)]
 pub struct Gantt {
-    /// The bar that the tab key leads to, by the event that began it: the one that had the focus last. Before that it is the
-    /// newest bar, whichever that is.
+    /// Start event of the most recently focused bar, which holds the tab stop. If `None`, the newest bar holds it.
     focused: Option<Seq>,
-    /// True from an arrow until the focus has followed it.
+    /// Whether a key press has changed `focused` and the DOM focus has yet to follow.
     moved: bool,
 }
 
@@ -80,8 +81,8 @@ impl Component for Gantt {
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
-        let way = match msg {
-            Msg::Go(way) => way,
+        let direction = match msg {
+            Msg::Go(direction) => direction,
             Msg::Focus(started) => {
                 self.focused = Some(started);
                 return false;
@@ -90,7 +91,7 @@ impl Component for Gantt {
         let scene = cx.props();
         let session = scene.frame.session();
         let (_, shown) = visible_spans(&scene.frame, session.spans());
-        let next = self.focused_span(scene, &shown).and_then(|here| way.bar(here, &shown));
+        let next = self.focused_span(scene, &shown).and_then(|current| direction.bar(current, &shown));
         self.moved = next.is_some();
         self.focused = next.map(|span| span.started).or(self.focused);
         self.moved
@@ -107,35 +108,35 @@ impl Component for Gantt {
         let (window, shown) = visible_spans(frame, spans);
         let rows = rows(&frame.view.workers, &shown);
         let lanes = lane_count(&rows);
-        let height = (CHART / lanes).clamp(LANE[0], LANE[1]);
-        let all = f64::from(lanes * height);
-        // In percent of the width, and in pixels of the height.
-        let in_percent = chart(frame, &rows, window, Area::new(0.0, 0.0, 100.0, all));
-        let stop = self
+        let height = (CHART / lanes).clamp(LANE_HEIGHT_MIN, LANE_HEIGHT_MAX);
+        let total_height = f64::from(lanes * height);
+        // This layout has x in percent of the width and y in pixels.
+        let in_percent = chart(frame, &rows, window, Area::new(0.0, 0.0, 100.0, total_height));
+        let tab_stop = self
             .focused_span(scene, &shown)
             .and_then(|span| Some((span, in_percent.area(span, (Time::ZERO, Time::NEVER))?)));
-        let drawing = drawing(None, Some(all + AXIS), {
+        let drawing = drawing(None, Some(total_height + AXIS), {
             let frame = frame.clone();
             let rows = rows.clone();
             let spans = shown.iter().map(|span| **span).collect::<Vec<_>>();
-            move |pen, area| {
+            move |surface, area| {
                 let caption = &|span: &Span| frame.task_name(span.task);
-                let chart = gantt::Gantt { caption, ..chart(&frame, &rows, window, Area { height: all, ..area }) };
-                chart.draw(pen, &frame, &spans.iter().collect::<Vec<_>>());
+                let chart = gantt::Gantt { caption, ..chart(&frame, &rows, window, Area { height: total_height, ..area }) };
+                chart.draw(surface, &frame, &spans.iter().collect::<Vec<_>>());
             }
         });
         html! {
             <div class="gantt" aria-label={scene.translate(Text::GanttHint)} role="group">
                 <div class="gantt-names">
                     { for rows.iter().map(|row| html! {
-                        // For the pointer alone: keys reach the same worker by its card, without a stop for each row here.
+                        // Not focusable, to avoid a tab stop per row. Keyboard users select a worker through its card.
                         <span key={row.node.0} ~style={format!("height:{}px", row.lanes * height)} data-about={about_attribute(Selected::Worker(row.node))}
                             onclick={scene.on(Command::Select(Selected::Worker(row.node)))}>{ &row.name }</span>
                     }) }
                 </div>
                 <div class="gantt-chart">
                     <div onclick={visit(scene)}>{ drawing }</div>
-                    { for stop.map(|(span, area)| self.tab_stop(cx, span, area)) }
+                    { for tab_stop.map(|(span, area)| self.tab_stop(cx, span, area)) }
                 </div>
             </div>
         }
@@ -149,27 +150,27 @@ impl Component for Gantt {
 }
 
 impl Gantt {
-    /// The bar that the tab key leads to.
+    /// Returns the bar that holds the tab stop.
     fn focused_span<'a>(&self, scene: &Scene, shown: &[&'a Span]) -> Option<&'a Span> {
         let now = scene.frame.view.now;
-        let aimed = shown.iter().find(|span| Some(span.started) == self.focused);
-        let begun = || shown.iter().rev().find(|span| span.start <= now);
-        aimed.or_else(begun).or(shown.first()).copied()
+        let focused = shown.iter().find(|span| Some(span.started) == self.focused);
+        let latest_started = || shown.iter().rev().find(|span| span.start <= now);
+        focused.or_else(latest_started).or(shown.first()).copied()
     }
 
-    /// What stands over the bar that has the tab stop, with its name and the keys that lead away from it.
+    /// Renders the focusable overlay for `span`, with its accessible name and key handlers.
     fn tab_stop(&self, cx: &Context<Self>, span: &Span, area: Area) -> Html {
         let scene = cx.props();
         let link = cx.link().clone();
-        let visit = scene.on(Command::ExplainEvent(span.started));
+        let explain = scene.on(Command::ExplainEvent(span.started));
         let started = span.started;
         let onfocus = link.callback(move |_| Msg::Focus(started));
         let onkeydown = move |event: KeyboardEvent| {
             let key = event.key();
-            if let Some(way) = FocusMove::of_key(&key) {
-                link.send_message(Msg::Go(way));
+            if let Some(direction) = FocusMove::of_key(&key) {
+                link.send_message(Msg::Go(direction));
             } else if key == "Enter" || key == " " {
-                visit.emit(());
+                explain.emit(());
             } else {
                 return;
             }
@@ -194,16 +195,16 @@ fn chart<'a>(frame: &Frame, rows: &'a [Row], window: Window, area: Area) -> gant
     }
 }
 
-/// What a bar is about.
+/// Returns a bar's `data-about` attribute, which names its task and start event.
 fn subjects(span: &Span) -> String {
     format!("task-{} event-{}", span.task.0, span.started.0)
 }
 
-/// Goes to the bar that is clicked.
-fn visit(scene: &Scene) -> Callback<MouseEvent> {
+/// Returns a click handler that jumps to the start event of the clicked bar.
+/*>>on_bar_click*/ fn visit(scene: &Scene) -> Callback<MouseEvent> {
     filter_callback(&scene.emit, |event: MouseEvent| {
-        let words = event.target_dyn_into::<Element>()?.closest(".span").ok()??.get_attribute("data-about")?;
-        let started = words.split(' ').find_map(|word| word.strip_prefix("event-")?.parse().ok())?;
+        let subjects = event.target_dyn_into::<Element>()?.closest(".span").ok()??.get_attribute("data-about")?;
+        let started = subjects.split(' ').find_map(|word| word.strip_prefix("event-")?.parse().ok())?;
         Some(Command::ExplainEvent(Seq(started)))
     })
 }
@@ -226,7 +227,7 @@ mod tests {
     use switchyard::view::Outcome;
 
     #[test]
-    fn arrows_go_along_a_row_and_to_the_rows_beside_it() {
+    fn arrow_keys_move_along_a_row_and_to_adjacent_rows() {
         let span = |node, start, seq| Span {
             node: NodeId(node),
             task: switchyard::ids::TaskId(seq as u32),
@@ -241,16 +242,16 @@ mod tests {
         };
         let all = [span(0, 0, 1), span(0, 10, 4), span(2, 1, 2), span(2, 12, 5), span(3, 3, 3)];
         let spans: Vec<&Span> = all.iter().collect();
-        let go = |seq: u64, way: FocusMove| {
-            let here = all.iter().find(|span| span.started == Seq(seq)).unwrap();
-            way.bar(here, &spans).map(|span| span.started.0)
+        let navigate = |seq: u64, direction: FocusMove| {
+            let current = all.iter().find(|span| span.started == Seq(seq)).unwrap();
+            direction.bar(current, &spans).map(|span| span.started.0)
         };
         assert_eq!(
-            [go(1, FocusMove::Right), go(4, FocusMove::Right), go(4, FocusMove::Left)],
+            [navigate(1, FocusMove::Right), navigate(4, FocusMove::Right), navigate(4, FocusMove::Left)],
             [Some(4), None, Some(1)]
         );
-        assert_eq!([go(4, FocusMove::Down), go(5, FocusMove::Down), go(3, FocusMove::Down)], [Some(5), Some(3), None]);
-        assert_eq!([go(3, FocusMove::Up), go(5, FocusMove::Up), go(1, FocusMove::Up)], [Some(2), Some(4), None]);
-        assert_eq!([go(4, FocusMove::First), go(2, FocusMove::Last)], [Some(1), Some(5)]);
+        assert_eq!([navigate(4, FocusMove::Down), navigate(5, FocusMove::Down), navigate(3, FocusMove::Down)], [Some(5), Some(3), None]);
+        assert_eq!([navigate(3, FocusMove::Up), navigate(5, FocusMove::Up), navigate(1, FocusMove::Up)], [Some(2), Some(4), None]);
+        assert_eq!([navigate(4, FocusMove::First), navigate(2, FocusMove::Last)], [Some(1), Some(5)]);
     }
 }

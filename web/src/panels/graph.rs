@@ -1,7 +1,6 @@
-//! The task graph: each task in the layer of its level, with lines to those that wait for it. It lights up while the task
-//! runs, and stays coloured once it is done. Large graphs are drawn as squares, a column of them for each level.
+//! The task graph panel. Tasks are arranged in layers by level, with edges to their dependents. A task is highlighted while it runs and stays coloured once it is done. Large graphs are drawn as columns of squares, grouped by level.
 //!
-//! The picture is a component of its own: moments in which no task began or ended draw nothing.
+//! The picture is a separate component, so it is not re-rendered for frames in which no task changed state.
 
 mod boxes;
 mod squares;
@@ -20,32 +19,33 @@ use switchyard_picture::numbers::format_duration;
 use switchyard_picture::text::{Lang, Text};
 use yew::{Callback, Html, Properties, classes, component, html, use_mut_ref};
 
-/// The most tasks, and the most boxes and lanes, of a graph that is drawn with its lines.
+/// Maximum number of tasks in a graph that is drawn with edges.
 const TASKS_MAX: usize = 150;
+/// Maximum number of layout slots (boxes and edge lanes) in a graph that is drawn with edges.
 const SLOTS_MAX: usize = 900;
 
-/// The panel.
+/// Renders the task graph panel.
 pub fn panel(scene: &Scene) -> Html {
     html! { <Graph key="graph" ..scene.clone() /> }
 }
 
-/// How far a task is, for the eye.
+/// The displayed state of a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum State {
-    /// It waits for others.
+    /// The task has not arrived, or is waiting for its dependencies.
     Held,
-    /// It waits only for a node.
+    /// The task is waiting only for a node.
     Ready,
-    /// It runs.
-    Runs,
-    /// It is done.
+    /// The task is running.
+    /*>>Running*/ Runs,
+    /// The task has completed.
     Done,
-    /// It was not taken in.
+    /// The task was refused admission.
     Rejected,
 }
 
 impl State {
-    fn of(progress: &VertexProgress) -> Self {
+    /*>>from_progress*/ fn of(progress: &VertexProgress) -> Self {
         match progress.status {
             Some(TaskStatus::Completed) => Self::Done,
             Some(TaskStatus::Rejected) => Self::Rejected,
@@ -55,7 +55,7 @@ impl State {
         }
     }
 
-    /// Its class in style sheets, a sign, and what it is called.
+    /// Returns the state's CSS class, symbol and label.
     fn appearance(self) -> (&'static str, &'static str, Text) {
         match self {
             Self::Held => ("held", "", Text::GraphHeld),
@@ -67,22 +67,22 @@ impl State {
     }
 }
 
-/// What can be seen of a task.
+/// The displayed properties of a task that change during a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct VertexMark {
     pub state: State,
-    /// Its number, once it arrived.
+    /// The task's ID, once it has arrived.
     pub task: Option<TaskId>,
-    /// The node that has or had it.
+    /// The node to which the task is or was assigned.
     pub node: Option<NodeId>,
 }
 
-/// What stays the same for a whole run.
+/// The structure and layout of the graph, which stay constant during a run.
 pub(super) struct GraphModel {
     pub vertices: Vec<VertexView>,
     picture: GraphLayout,
     /// The work on the critical path.
-    critical: Duration,
+    /*>>critical_path_work*/ critical: Duration,
     levels: u32,
 }
 
@@ -91,7 +91,7 @@ enum GraphLayout {
     Squares(Squares),
 }
 
-/// Two plans are equal only when they are the same one.
+/// Compares by address, so a model is equal only to itself.
 impl PartialEq for GraphModel {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
@@ -102,7 +102,7 @@ impl GraphModel {
     fn new(vertices: Vec<VertexView>, narrow: bool) -> Self {
         let item = |vertex: &VertexView| Item {
             layer: vertex.level as usize,
-            needs: vertex.after.iter().map(|place| *place as usize).collect(),
+            needs: vertex.after.iter().map(|index| *index as usize).collect(),
         };
         let items: Vec<Item> = vertices.iter().map(item).collect();
         let small = items.len() <= TASKS_MAX && Layers::slot_count(&items) <= SLOTS_MAX;
@@ -117,22 +117,22 @@ impl GraphModel {
     }
 }
 
-/// The run and the room that a plan was made for.
+/// A cached model, preceded by its key: the run ID and whether the window is narrow.
 type CachedModel = Option<(u32, bool, Rc<GraphModel>)>;
 
-/// The panel: figures with the look that each state has, and the picture.
+/// Renders the graph below a summary that doubles as its legend.
 #[component]
 pub fn Graph(scene: &Scene) -> Html {
-    let known = use_mut_ref(|| CachedModel::None);
-    let mut known = known.borrow_mut();
+    let cache = use_mut_ref(|| CachedModel::None);
+    let mut cache = cache.borrow_mut();
     let session = scene.frame.session();
     let run = scene.frame.run_id;
     let narrow = browser::is_narrow();
-    if known.as_ref().is_none_or(|(of, room, _)| (*of, *room) != (run, narrow)) {
-        *known = Some((run, narrow, Rc::new(GraphModel::new(session.graph(), narrow))));
+    if cache.as_ref().is_none_or(|(cached_run, cached_narrow, _)| (*cached_run, *cached_narrow) != (run, narrow)) {
+        *cache = Some((run, narrow, Rc::new(GraphModel::new(session.graph(), narrow))));
     }
-    let Some((.., plan)) = &*known else { return html! {} };
-    let mark = |it: &VertexProgress| VertexMark { state: State::of(it), task: it.task, node: it.node };
+    let Some((.., model)) = &*cache else { return html! {} };
+    let mark = |progress: &VertexProgress| VertexMark { state: State::of(progress), task: progress.task, node: progress.node };
     let marks: Rc<[VertexMark]> = session.graph_progress().iter().map(mark).collect();
     let nodes: Rc<[String]> = scene.frame.view.workers.iter().map(|worker| worker.name.clone()).collect();
     let chosen = match scene.ui.selected {
@@ -142,15 +142,15 @@ pub fn Graph(scene: &Scene) -> Html {
     html! {
         <div class="graph" data-testid="graph">
             <Stylesheet text={include_str!("graph/style.css")} />
-            <p class="graph-says" data-testid="graph-says">{ summary(scene, plan, &marks) }</p>
-            <Picture plan={plan.clone()} {marks} {nodes} {chosen} lang={scene.ui.lang} emit={scene.emit.clone()} />
+            <p class="graph-says" data-testid="graph-says">{ summary(scene, model, &marks) }</p>
+            <Picture model={model.clone()} {marks} {nodes} {chosen} lang={scene.ui.lang} emit={scene.emit.clone()} />
         </div>
     }
 }
 
-/// How many there are, in each state; the critical path.
-fn summary(scene: &Scene, plan: &GraphModel, marks: &[VertexMark]) -> Html {
-    let figure = |number: String, text: Text| html! { <span><b>{ number }</b>{ " " }{ scene.translate(text) }</span> };
+/// Renders the task and level counts, the count for each state and the length of the critical path.
+fn summary(scene: &Scene, model: &GraphModel, marks: &[VertexMark]) -> Html {
+    let counter = |number: String, text: Text| html! { <span><b>{ number }</b>{ " " }{ scene.translate(text) }</span> };
     let state = |state: State| {
         let (class, sign, text) = state.appearance();
         let count = marks.iter().filter(|mark| mark.state == state).count();
@@ -158,43 +158,43 @@ fn summary(scene: &Scene, plan: &GraphModel, marks: &[VertexMark]) -> Html {
             <span><i class={classes!("graph-look", class)} aria-hidden="true">{ sign }</i><b>{ count }</b>{ " " }{ scene.translate(text) }</span>
         }
     };
-    let refused = marks.iter().any(|mark| mark.state == State::Rejected);
+    let has_rejected = marks.iter().any(|mark| mark.state == State::Rejected);
     html! {
         <>
-            { figure(marks.len().to_string(), Text::GraphTasks) }
-            { figure(plan.levels.to_string(), Text::GraphLevels) }
+            { counter(marks.len().to_string(), Text::GraphTasks) }
+            { counter(model.levels.to_string(), Text::GraphLevels) }
             { for [State::Held, State::Ready, State::Runs, State::Done].map(state) }
-            if refused { { state(State::Rejected) } }
-            <span><i class="graph-look way" aria-hidden="true"></i>{ scene.fill(Text::GraphCritical, &[&format_duration(plan.critical)]) }</span>
+            if has_rejected { { state(State::Rejected) } }
+            <span><i class="graph-look way" aria-hidden="true"></i>{ scene.fill(Text::GraphCritical, &[&format_duration(model.critical)]) }</span>
         </>
     }
 }
 
-/// What the picture is a function of.
+/// Properties of the `Picture` component.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Props {
-    pub plan: Rc<GraphModel>,
+    pub model: Rc<GraphModel>,
     pub marks: Rc<[VertexMark]>,
     /// Names of nodes, by their ids.
     pub nodes: Rc<[String]>,
-    /// The task that is looked at.
+    /// Vertex index of the selected task.
     pub chosen: Option<usize>,
     pub lang: Lang,
     pub emit: Callback<Command>,
 }
 
 impl Props {
-    /// Looks closer at a task that has arrived.
-    fn on_select(&self, place: usize) {
-        if let Some(task) = self.marks.get(place).and_then(|mark| mark.task) {
+    /// Selects the task at vertex `index`, if it has arrived.
+    fn on_select(&self, index: usize) {
+        if let Some(task) = self.marks.get(index).and_then(|mark| mark.task) {
             self.emit.emit(Command::Select(Selected::Task(task)));
         }
     }
 
-    /// What is read out of a task.
-    fn label(&self, place: usize) -> String {
-        let name = &self.plan.vertices[place].name;
-        let mark = &self.marks[place];
+    /// Returns the screen reader label of the task at vertex `index`.
+    fn label(&self, index: usize) -> String {
+        let name = &self.model.vertices[index].name;
+        let mark = &self.marks[index];
         let state = self.lang.translate(mark.state.appearance().2);
         match self.node(mark) {
             Some(node) => self.lang.fill(Text::GraphLabelOn, &[name, state, node]),
@@ -210,25 +210,25 @@ impl Props {
 
 #[component]
 fn Picture(props: &Props) -> Html {
-    match &props.plan.picture {
+    match &props.model.picture {
         GraphLayout::Boxes(boxes) => boxes.draw(props),
         GraphLayout::Squares(squares) => squares.draw(props),
     }
 }
 
-/// The room that a picture should fit, in pixels.
+/// Returns the width and height that the picture should fit in, in pixels.
 fn available_size(narrow: bool) -> (u32, u32) {
     if narrow { (366, 520) } else { (1_010, 182) }
 }
 
-/// A name cut to so many characters: its end tells as much as its beginning.
-fn truncate_middle(name: &str, most: usize) -> String {
+/// Shortens `name` to `max_chars` characters by eliding the middle, since the end of a name is as informative as its start.
+fn truncate_middle(name: &str, max_chars: usize) -> String {
     let count = name.chars().count();
-    if count <= most {
+    if count <= max_chars {
         return name.to_owned();
     }
-    let head = (most - 1).div_ceil(2);
-    let tail = (most - 1) / 2;
+    let head = (max_chars - 1).div_ceil(2);
+    let tail = (max_chars - 1) / 2;
     name.chars().take(head).chain(['…']).chain(name.chars().skip(count - tail)).collect()
 }
 
@@ -244,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn states_follow_from_where_a_task_stands() {
+    fn state_is_derived_from_task_progress() {
         let free = VertexProgress { free: true, status: Some(TaskStatus::Waiting), ..VertexProgress::default() };
         assert_eq!(State::of(&free), State::Ready);
         assert_eq!(State::of(&VertexProgress { status: None, ..free }), State::Held, "it has not arrived");

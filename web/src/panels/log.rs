@@ -1,10 +1,8 @@
-//! The logs of all control nodes in one table: a row for each node, a column for each index, the colour of a cell the
-//! term of its entry.
+//! A table of the replicated logs, with a row per control node and a column per log index. Cells are coloured by the term of their entry.
 //!
-//! What is not known to be committed is dashed. The leader's row tells what it believes of the others: a dot where their
-//! logs are known to agree with its own, an arrow at the entry it sends them next.
+//! Entries not known to be committed are dashed. The leader's view of each follower is also marked: a dot at the match index and an arrow at the next index.
 //!
-//! Cells have no keys: in another part of a long log they show other entries, and are not made anew.
+//! Cells have no Yew keys, so their elements are reused when another part of a long log is shown.
 
 use crate::state::{Command, Scene, Selected, about_attribute, about_entry, filter_callback, parse_about};
 use switchyard::view::{ControlView, Health};
@@ -15,10 +13,10 @@ use switchyard_picture::wording::vocabulary::Vocabulary;
 use web_sys::Element;
 use yew::{Callback, Html, MouseEvent, TargetCast, classes, html};
 
-/// Columns that are drawn: the newest, and the snapshot before them as one block.
+/// Maximum number of log indices shown, counting back from the newest. Indices covered by a snapshot appear as one block.
 const COLUMNS: u64 = 40;
 
-/// The panel.
+/// Renders the log panel.
 pub fn panel(scene: &Scene) -> Html {
     let nodes = &scene.frame.view.control;
     if nodes.is_empty() {
@@ -43,7 +41,7 @@ pub fn panel(scene: &Scene) -> Html {
     }
 }
 
-/// Looks at what the entry is about that is clicked: its first word is the most telling.
+/// Returns a click handler that selects the subject of the clicked entry. The first token of `data-about` is the most relevant one.
 fn on_select(scene: &Scene) -> Callback<MouseEvent> {
     filter_callback(&scene.emit, |event: MouseEvent| {
         let cell = event.target_dyn_into::<Element>()?.closest(".cell[data-about]").ok()??;
@@ -53,35 +51,35 @@ fn on_select(scene: &Scene) -> Callback<MouseEvent> {
 
 fn row(scene: &Scene, node: &ControlView, leader: Option<&ControlView>, start: u64, end: u64) -> Html {
     let replica = &node.replica;
-    let believed = leader.and_then(|leader| leader.replica.peers.iter().find(|peer| peer.id == node.id));
-    let words = scene.vocabulary();
-    let lead = leader.is_some_and(|leader| leader.id == node.id);
+    let peer_progress = leader.and_then(|leader| leader.replica.peers.iter().find(|peer| peer.id == node.id));
+    let vocabulary = scene.vocabulary();
+    let is_leader = leader.is_some_and(|leader| leader.id == node.id);
     html! {
         <tr key={node.id.0} class={classes!((node.health == Health::Crashed).then_some("off"))}>
             <th scope="row">
-                <span class={classes!("who", term_class(words.ordinal(replica.current_term)))} data-about={about_attribute(Selected::Replica(node.id))}>
-                    <i class={lead.then_some("leads")}></i>
+                <span class={classes!("who", term_class(vocabulary.ordinal(replica.current_term)))} data-about={about_attribute(Selected::Replica(node.id))}>
+                    <i class={is_leader.then_some("leads")}></i>
                     <button class="link" onclick={scene.on(Command::Select(Selected::Replica(node.id)))}>{ &node.name }</button>
-                    // Its log ends before the first column.
+                    // This node's log ends before the first column, so show its last index.
                     if replica.last_index.0 < start { <small>{ "‹ " }{ replica.last_index.0 }</small> }
                 </span>
             </th>
             { for (start..=end).map(|index| {
-                let matched = believed.is_some_and(|peer| peer.match_index.0 == index);
-                let next = believed.is_some_and(|peer| peer.next_index.0 == index);
-                cell(node, words, index, matched, next)
+                let matched = peer_progress.is_some_and(|peer| peer.match_index.0 == index);
+                let next = peer_progress.is_some_and(|peer| peer.next_index.0 == index);
+                cell(node, vocabulary, index, matched, next)
             }) }
         </tr>
     }
 }
 
-fn cell(node: &ControlView, words: Vocabulary, index: u64, matched: bool, next: bool) -> Html {
+fn cell(node: &ControlView, vocabulary: Vocabulary, index: u64, matched: bool, next: bool) -> Html {
     let replica = &node.replica;
-    // What the entry is about can be looked at; keys reach the same in the list of events.
-    let says = node.log.iter().find(|entry| entry.index.0 == index);
-    let about = says.map(|entry| format!("{} entry-{index}", about_entry(entry)));
+    // `data-about` makes the entry's subject clickable. Keyboard users reach it through the event list.
+    let log_entry = node.log.iter().find(|entry| entry.index.0 == index);
+    let about = log_entry.map(|entry| format!("{} entry-{index}", about_entry(entry)));
     let matched = matched.then_some("match");
-    match entry(node, words, index) {
+    match entry(node, vocabulary, index) {
         LogCell::Hole => html! { <td class="cell gap hole">{ "○" }</td> },
         LogCell::Entry { term, text, is_uncommitted } => {
             let is_uncommitted = is_uncommitted.then_some("open");

@@ -1,6 +1,6 @@
 //! The metrics panel: totals so far, over time, by node and by class of tasks.
 //!
-//! The charts show all that was seen of this branch: after going back, what is known to come is veiled.
+//! The charts cover the furthest time reached on this branch. After rewinding, the part after the current time is dimmed.
 
 mod bars;
 
@@ -18,18 +18,19 @@ use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
 use yew::{Component, Context, Html, html};
 
-/// The most nodes that have a bar of their own.
+/// Maximum number of nodes that get a utilisation bar.
 const NODES_MAX: usize = 96;
 
-/// The panel.
+/// Renders the metrics panel.
 pub fn panel(scene: &Scene) -> Html {
     html! { <Metrics key="metrics" ..scene.clone() /> }
 }
 
-/// The panel.
+/// The metrics component, which caches the longest time series seen on the current branch.
 pub struct Metrics {
-    /// The longest course that was seen, and of what.
+    /// The run ID and branch that `series` belongs to.
     run_key: (u32, BranchId),
+    /// The simulated time at which `series` ends.
     until: Time,
     series: Rc<Series>,
 }
@@ -60,28 +61,28 @@ impl Component for Metrics {
 fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
     let view = &scene.frame.view;
     let metrics = &view.metrics;
-    let reach = ticks::timeline_end(until).min(scene.frame.timeline_end);
-    let big = |name: Text, value: String| html! { <div><dt>{ term(scene, name) }</dt><dd>{ value }</dd></div> };
+    let axis_end = ticks::timeline_end(until).min(scene.frame.timeline_end);
+    let key_metric = |name: Text, value: String| html! { <div><dt>{ term(scene, name) }</dt><dd>{ value }</dd></div> };
     let reserves = scene.frame.session().scenario().reserves_cpu();
     html! {
         <div class="metrics" tabindex="0">
             { batch::section(scene) }
             { elastic::section(scene) }
             <dl class="bigs">
-                { big(Text::Throughput, format_rate(metrics.throughput)) }
-                { big(Text::Turnaround, format_seconds(metrics.all.turnaround.mean)) }
-                { big(Text::Wait, format_seconds(metrics.all.wait.mean)) }
-                { big(Text::Slowdown, format!("{}×", format_decimal(metrics.all.slowdown.mean, 2))) }
-                { big(if reserves { Text::ReservedShort } else { Text::Utilisation }, format!("{} %", format_percent(metrics.utilisation))) }
-                { big(Text::MeanInSystem, format_decimal(metrics.mean_in_system, 2)) }
-                { big(Text::Fairness, format_decimal(metrics.all.fairness, 2)) }
-                { big(Text::BalanceFigure, format_decimal(metrics.balance, 2)) }
-                { big(Text::Makespan, format_seconds(metrics.makespan)) }
+                { key_metric(Text::Throughput, format_rate(metrics.throughput)) }
+                { key_metric(Text::Turnaround, format_seconds(metrics.all.turnaround.mean)) }
+                { key_metric(Text::Wait, format_seconds(metrics.all.wait.mean)) }
+                { key_metric(Text::Slowdown, format!("{}×", format_decimal(metrics.all.slowdown.mean, 2))) }
+                { key_metric(if reserves { Text::ReservedShort } else { Text::Utilisation }, format!("{} %", format_percent(metrics.utilisation))) }
+                { key_metric(Text::MeanInSystem, format_decimal(metrics.mean_in_system, 2)) }
+                { key_metric(Text::Fairness, format_decimal(metrics.all.fairness, 2)) }
+                { key_metric(Text::BalanceFigure, format_decimal(metrics.balance, 2)) }
+                { key_metric(Text::Makespan, format_seconds(metrics.makespan)) }
                 if metrics.all.due > 0 {
-                    { big(Text::Missed, metrics.missed.to_string()) }
-                    { big(Text::MaxLateness, format_signed(metrics.all.max_lateness)) }
+                    { key_metric(Text::Missed, metrics.missed.to_string()) }
+                    { key_metric(Text::MaxLateness, format_signed(metrics.all.max_lateness)) }
                 }
-                if metrics.prediction_error > 0.0 { { big(Text::PredictionError, format_seconds(metrics.prediction_error)) } }
+                if metrics.prediction_error > 0.0 { { key_metric(Text::PredictionError, format_seconds(metrics.prediction_error)) } }
             </dl>
             if metrics.prediction_error > 0.0 {
                 <p class="soft">
@@ -90,7 +91,7 @@ fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
                 </p>
             }
             <div class="charts">
-                { for metrics_charts(series, reach).map(|chart| plot(scene, chart, Some(view.now))) }
+                { for metrics_charts(series, axis_end).map(|chart| plot(scene, chart, Some(view.now))) }
                 { bars::bars(scene, &metrics.series.latency.bars, &metrics.all.turnaround) }
                 { nodes(scene) }
             </div>
@@ -100,13 +101,13 @@ fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
     }
 }
 
-/// Seconds that may be negative.
-fn format_signed(length: f64) -> String {
-    let sign = if length < 0.0 { "−" } else { "" };
-    format!("{sign}{}", format_seconds(length.abs()))
+/// Formats a possibly negative duration given in seconds.
+fn format_signed(seconds: f64) -> String {
+    let sign = if seconds < 0.0 { "−" } else { "" };
+    format!("{sign}{}", format_seconds(seconds.abs()))
 }
 
-/// How busy each node is.
+/// Renders a utilisation bar for each worker.
 fn nodes(scene: &Scene) -> Html {
     let workers = scene.frame.view.workers.iter().filter(|worker| worker.health != Health::Removed).take(NODES_MAX);
     html! {
@@ -125,24 +126,24 @@ fn nodes(scene: &Scene) -> Html {
     }
 }
 
-/// A line of figures for each class, and one for all.
+/// Renders a table with a row of metrics per task class, and a total row if there are several classes.
 fn classes(scene: &Scene) -> Html {
     let view = &scene.frame.view;
-    let head =
+    let headings =
         [Text::Completed, Text::Response, Text::Wait, Text::Turnaround, Text::Slowdown, Text::Fairness, Text::Late];
     let row = |name: Html, summary: &Summary| {
         let cell =
             |name: Text, value: String| html! { <td data-name={scene.translate(name)}><span>{ value }</span></td> };
-        let both = |name: Text, mean: f64, p90: f64| {
+        let mean_and_p90 = |name: Text, mean: f64, p90: f64| {
             html! { <td data-name={scene.translate(name)}><span>{ format_seconds(mean) }<small>{ " p90 " }{ format_seconds(p90) }</small></span></td> }
         };
         html! {
             <tr>
                 <th scope="row">{ name }</th>
                 { cell(Text::Completed, summary.tasks.to_string()) }
-                { both(Text::Response, summary.response.mean, summary.response.p90) }
-                { both(Text::Wait, summary.wait.mean, summary.wait.p90) }
-                { both(Text::Turnaround, summary.turnaround.mean, summary.turnaround.p90) }
+                { mean_and_p90(Text::Response, summary.response.mean, summary.response.p90) }
+                { mean_and_p90(Text::Wait, summary.wait.mean, summary.wait.p90) }
+                { mean_and_p90(Text::Turnaround, summary.turnaround.mean, summary.turnaround.p90) }
                 { cell(Text::Slowdown, format!("{}×", format_decimal(summary.slowdown.mean, 2))) }
                 { cell(Text::Fairness, format_decimal(summary.fairness, 2)) }
                 { cell(Text::Late, summary.late.to_string()) }
@@ -153,7 +154,7 @@ fn classes(scene: &Scene) -> Html {
         <table class="classes">
             <thead><tr>
                 <th scope="col">{ scene.translate(Text::Class) }</th>
-                { for head.map(|text| html! { <th scope="col">{ term(scene, text) }</th> }) }
+                { for headings.map(|text| html! { <th scope="col">{ term(scene, text) }</th> }) }
             </tr></thead>
             <tbody>
                 { for view.classes.iter().map(|class| row(

@@ -8,19 +8,19 @@ use switchyard_picture::numbers::format_duration;
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// The most rows.
+/// Maximum number of worker rows.
 const ROWS_MAX: usize = 120;
-/// Waiting tasks drawn in one row.
+/// Maximum number of waiting tasks drawn in one row. Blocked tasks have the same limit.
 const ROW_TASKS_MAX: usize = 48;
 
-/// The panel.
+/// Renders the queues panel.
 pub fn panel(scene: &Scene) -> Html {
     let view = &scene.frame.view;
-    let late = view.binding == Binding::Late;
-    let workers = view.workers.iter().filter(|worker| worker.health != Health::Removed && !late);
-    // Of very many, those where a task waits.
-    let many = view.workers.len() > ROWS_MAX;
-    let workers = workers.filter(|worker| !many || worker.queue.length > 0).take(ROWS_MAX);
+    let is_late_binding = view.binding == Binding::Late;
+    let workers = view.workers.iter().filter(|worker| worker.health != Health::Removed && !is_late_binding);
+    // If there are too many workers, list only those with a non-empty queue.
+    let has_too_many = view.workers.len() > ROWS_MAX;
+    let workers = workers.filter(|worker| !has_too_many || worker.queue.length > 0).take(ROWS_MAX);
     html! {
         <div class="queues" tabindex="0">
             <table>
@@ -30,7 +30,7 @@ pub fn panel(scene: &Scene) -> Html {
                     <th scope="col">{ scene.translate(Text::NextUp) }</th>
                 </tr></thead>
                 <tbody>
-                    if late { { row(scene, scene.translate(Text::Central), Selected::Control, &view.central) } }
+                    if is_late_binding { { row(scene, scene.translate(Text::Central), Selected::Control, &view.central) } }
                     { for workers.map(|worker| row(scene, &worker.name, Selected::Worker(worker.id), &worker.queue)) }
                 </tbody>
             </table>

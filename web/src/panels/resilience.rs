@@ -1,11 +1,11 @@
-//! The panel of resilience: its board, with the tables of the clients below.
+//! The resilience panel: the resilience dashboard, followed by tables of client metrics.
 
 use crate::boards::resilience::{clients, parts, styles};
 use crate::state::Scene;
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// The panel.
+/// Renders the resilience panel.
 pub fn panel(scene: &Scene) -> Html {
     let view = scene.frame.view.metrics.resilience.as_deref();
     html! {
@@ -13,7 +13,7 @@ pub fn panel(scene: &Scene) -> Html {
             { styles() }
             if let Some(view) = view {
                 { parts(scene, view) }
-                { view.clients.as_ref().map(|figures| clients::tables(scene, figures)) }
+                { view.clients.as_ref().map(|metrics| clients::tables(scene, metrics)) }
             } else {
                 <p class="soft">{ scene.translate(Text::ResilienceNone) }</p>
             }

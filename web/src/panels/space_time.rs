@@ -1,9 +1,7 @@
 //! The space-time diagram: a lane for each participant, time to the right, and a slanted line for each message. A lost one
 //! ends in a cross.
 //!
-//! What is pointed at shows its causal past and future as a light cone, and its thread of causes. The picture is painted on
-//! a canvas with every frame while time passes, and not at all while it stands still. For the keyboard the diagram is one
-//! stop: arrows go from event to event, and what has the cursor is told in words.
+//! Hovering over an event shows its causal past and future as a light cone, and its chain of causes. The canvas is repainted on every animation frame during playback; no frames are requested while paused. The diagram is a single tab stop: arrow keys move between events, and the focused event is described in text.
 
 mod paint;
 mod point;
@@ -27,53 +25,53 @@ use switchyard_picture::wording;
 use web_sys::HtmlCanvasElement;
 use yew::{Component, Context, Html, KeyboardEvent, NodeRef, PointerEvent, classes, html};
 
-/// The most events of a thread of causes that are drawn.
+/// Maximum number of events drawn from a causal chain.
 const CHAIN_MAX: usize = 40;
 
-/// The panel.
+/// Renders the space-time diagram panel.
 pub fn panel(scene: &Scene) -> Html {
     html! { <SpaceTime key="lanes" ..scene.clone() /> }
 }
 
-/// What the diagram is told.
+/// A message to the [`SpaceTime`] component.
 pub enum Msg {
     /// An animation frame.
     Tick,
-    /// It has another size.
+    /// The diagram's container was resized.
     Resized,
-    /// The pointer is here.
+    /// The pointer moved to the given x and y on the canvas.
     Point(f64, f64),
-    /// The pointer is gone.
+    /// The pointer left the canvas.
     Leave,
-    /// An arrow was pressed.
-    Go(ArrowTarget),
-    /// The keyboard is here, or gone.
+    /// An arrow key was pressed.
+    /*>>MoveFocus*/ Go(ArrowTarget),
+    /// The diagram gained (`true`) or lost (`false`) the keyboard focus.
     Focus(bool),
-    /// Longer or shorter stretches of time.
+    /// A change of zoom level. Positive steps show a longer time span.
     Zoom(i32),
 }
 
-/// What is pointed at.
+/// The hovered or focused event, with its causal cone and chain of causes.
 struct PointerTarget {
     seq: Seq,
     cone: Option<Cone>,
     chain: Option<Chain>,
 }
 
-/// The panel.
+/// The space-time diagram component.
 pub struct SpaceTime {
     body: NodeRef,
     canvas: NodeRef,
     animation_frame: AnimationFrame,
     resize_watcher: Option<ResizeWatcher>,
-    /// The height that is there for all lanes.
+    /// Height available for the lanes and the time axis, in pixels.
     available_height: f64,
     colours: Option<(Theme, Lang, Colours)>,
     rows: Rows,
     marks: Marks,
     intervals: Vec<Interval>,
     classes: TaskClasses,
-    /// The place in [`SPANS`].
+    /// Zoom level, as an index into [`SPANS`].
     zoom: usize,
     target: Option<PointerTarget>,
     has_focus: bool,
@@ -87,7 +85,7 @@ impl Component for SpaceTime {
     fn create(cx: &Context<Self>) -> Self {
         let frame = &cx.props().frame;
         let zoom = plan::best_span_index(frame.session().trace());
-        let mut lanes = Self {
+        let mut diagram = Self {
             body: NodeRef::default(),
             canvas: NodeRef::default(),
             animation_frame: AnimationFrame::new(cx.link().callback(|_| Msg::Tick)),
@@ -103,8 +101,8 @@ impl Component for SpaceTime {
             has_focus: false,
             reduced_motion: browser::prefers_reduced_motion(),
         };
-        lanes.follow(cx.props());
-        lanes
+        diagram.follow(cx.props());
+        diagram
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
@@ -120,17 +118,17 @@ impl Component for SpaceTime {
                 return self.set_target(cx, found);
             }
             Msg::Leave => return !self.has_focus && self.set_target(cx, None),
-            Msg::Go(way) => {
-                let next = self.neighbour_event(cx, way);
+            Msg::Go(direction) => {
+                let next = self.neighbour_event(cx, direction);
                 return next.is_some() && self.set_target(cx, next);
             }
-            Msg::Focus(held) => {
-                self.has_focus = held;
-                let seq = if held { self.initial_target(cx) } else { None };
+            Msg::Focus(has_focus) => {
+                self.has_focus = has_focus;
+                let seq = if has_focus { self.initial_target(cx) } else { None };
                 return self.set_target(cx, seq);
             }
-            Msg::Zoom(by) => {
-                self.zoom = self.zoom.saturating_add_signed(by as isize).min(SPANS.len() - 1);
+            Msg::Zoom(steps) => {
+                self.zoom = self.zoom.saturating_add_signed(steps as isize).min(SPANS.len() - 1);
                 self.follow(cx.props());
             }
         }
@@ -154,18 +152,18 @@ impl Component for SpaceTime {
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let lane = self.rows.height(self.available_height - AXIS);
+        let lane_height = self.rows.height(self.available_height - AXIS);
         let link = cx.link();
-        let place = |event: &PointerEvent| (f64::from(event.offset_x()), f64::from(event.offset_y()));
+        let pointer_position = |event: &PointerEvent| (f64::from(event.offset_x()), f64::from(event.offset_y()));
         let onpointermove = link.callback(move |event: PointerEvent| {
-            let (x, y) = place(&event);
+            let (x, y) = pointer_position(&event);
             Msg::Point(x, y)
         });
-        let aimed = self.target.as_ref().map(|aim| aim.seq);
-        let visit = scene.emit.clone();
+        let target_seq = self.target.as_ref().map(|target| target.seq);
+        let emit = scene.emit.clone();
         let onclick = move |_| {
-            if let Some(seq) = aimed {
-                visit.emit(Command::ExplainEvent(seq));
+            if let Some(seq) = target_seq {
+                emit.emit(Command::ExplainEvent(seq));
             }
         };
         html! {
@@ -173,14 +171,14 @@ impl Component for SpaceTime {
                 { self.head(cx) }
                 <div class="spacetime-body" id="spacetime" ref={self.body.clone()}>
                     <div class="spacetime-names" aria-hidden="true" ~style={format!("padding-top:{AXIS}px")}>
-                        { for self.rows.owners.iter().map(|owner| name(scene, *owner, lane)) }
+                        { for self.rows.owners.iter().map(|owner| name(scene, *owner, lane_height)) }
                     </div>
-                    <div class="spacetime-plot" tabindex="0" role="application" data-testid="spacetime" data-aim={aimed.map(|seq| seq.0.to_string())}
+                    <div class="spacetime-plot" tabindex="0" role="application" data-testid="spacetime" data-aim={target_seq.map(|seq| seq.0.to_string())}
                         aria-label={scene.fill(Text::LanesLabel, &[&self.rows.owners.len().to_string()])} aria-describedby="spacetime-said"
                         onfocus={link.callback(|_| Msg::Focus(true))} onblur={link.callback(|_| Msg::Focus(false))} onkeydown={self.keys(cx)}>
-                        <canvas ref={self.canvas.clone()} ~style={format!("height:{}px", (lane * self.rows.owners.len() as f64 + AXIS) as u32)}
-                            aria-hidden="true" {onpointermove} onpointerdown={link.callback(move |event: PointerEvent| { let (x, y) = place(&event); Msg::Point(x, y) })}
-                            onpointerleave={link.callback(|_| Msg::Leave)} {onclick} class={classes!(aimed.map(|_| "aimed"))} />
+                        <canvas ref={self.canvas.clone()} ~style={format!("height:{}px", (lane_height * self.rows.owners.len() as f64 + AXIS) as u32)}
+                            aria-hidden="true" {onpointermove} onpointerdown={link.callback(move |event: PointerEvent| { let (x, y) = pointer_position(&event); Msg::Point(x, y) })}
+                            onpointerleave={link.callback(|_| Msg::Leave)} {onclick} class={classes!(target_seq.map(|_| "aimed"))} />
                     </div>
                 </div>
             </div>
@@ -200,21 +198,21 @@ impl Component for SpaceTime {
 }
 
 impl SpaceTime {
-    /// Asks for the next frame while time passes.
+    /// Requests the next animation frame if the simulation is playing.
     fn request_frame(&self, cx: &Context<Self>) {
         if cx.props().frame.playing {
             self.animation_frame.request();
         }
     }
 
-    /// Takes in what happened since, all but the messages.
-    fn follow(&mut self, scene: &Scene) {
+    /// Updates the rows, task classes and state intervals from `scene`. Messages are read later, in `paint`.
+    /*>>update_lanes*/ fn follow(&mut self, scene: &Scene) {
         let frame = &scene.frame;
-        let looked_at = match scene.ui.selected {
+        let selected_worker = match scene.ui.selected {
             Selected::Worker(id) => Some(id),
             _ => None,
         };
-        self.rows = Rows::of(frame, looked_at);
+        self.rows = Rows::of(frame, selected_worker);
         self.classes.update(frame);
         let window = self.window(frame.view.now);
         self.intervals = backdrop::intervals(frame, &self.rows, window);
@@ -224,14 +222,14 @@ impl SpaceTime {
         Window::around(now, Duration(SPANS[self.zoom]), self.reduced_motion)
     }
 
-    /// Notes the size of the box. True when there is another height for the lanes.
+    /// Measures the container's height. Returns whether it changed.
     fn measure(&mut self) -> bool {
         let Some(body) = self.body.cast::<web_sys::Element>() else { return false };
-        let room = f64::from(body.client_height());
-        std::mem::replace(&mut self.available_height, room) != room
+        let height = f64::from(body.client_height());
+        std::mem::replace(&mut self.available_height, height) != height
     }
 
-    /// Paints the picture. Never asks for a drawing.
+    /// Paints the canvas. Always returns `false`, because Yew need not re-render.
     fn paint(&mut self, cx: &Context<Self>) -> bool {
         let scene = cx.props();
         let Some(canvas) = self.canvas.cast::<HtmlCanvasElement>().and_then(|canvas| Canvas::of(&canvas)) else {
@@ -244,7 +242,7 @@ impl SpaceTime {
         let now = session.now();
         let window = self.window(now);
         self.marks = Marks::read(session.trace(), &window, &self.rows);
-        let thread: Vec<Seq> = match self.target.as_ref().and_then(|aim| aim.chain.as_ref()) {
+        let cause_chain: Vec<Seq> = match self.target.as_ref().and_then(|target| target.chain.as_ref()) {
             Some(chain) => chain.links.iter().map(|link| link.seq).take(CHAIN_MAX).collect(),
             None => Vec::new(),
         };
@@ -263,8 +261,8 @@ impl SpaceTime {
             },
             row: self.rows.owners.iter().position(|owner| subject_of(*owner) == Some(scene.ui.selected)),
             picked: scene.ui.selected_event,
-            cone: self.target.as_ref().and_then(|aim| aim.cone.as_ref()),
-            chain: &thread,
+            cone: self.target.as_ref().and_then(|target| target.cone.as_ref()),
+            chain: &cause_chain,
         };
         if let Some((_, _, colours)) = &self.colours {
             canvas.paint(colours, &picture);
@@ -272,9 +270,9 @@ impl SpaceTime {
         false
     }
 
-    /// Points at an event, or at nothing. True when that is something else than before.
+    /// Sets or clears the highlighted event. Returns whether it changed.
     fn set_target(&mut self, cx: &Context<Self>, seq: Option<Seq>) -> bool {
-        if self.target.as_ref().map(|aim| aim.seq) == seq {
+        if self.target.as_ref().map(|target| target.seq) == seq {
             return false;
         }
         let session = cx.props().frame.session();
@@ -287,22 +285,22 @@ impl SpaceTime {
         true
     }
 
-    /// The line above the diagram: what is pointed at and what it came of, and the zoom.
-    fn head(&self, cx: &Context<Self>) -> Html {
+    /// Renders the header: a description of the highlighted event and its cause, and the zoom buttons.
+    /*>>header*/ fn head(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let frame = &scene.frame;
         let lang = scene.ui.lang;
         let session = frame.session();
-        let told = |seq: Seq| session.trace().get(seq).map(|event| wording::sentence(frame, lang, event));
-        let said = match &self.target {
-            Some(aim) => {
-                let links = aim.chain.as_ref().map_or(&[][..], |chain| &chain.links);
-                let because = links.get(1).and_then(|link| told(link.seq));
-                let at = session.trace().get(aim.seq).map_or_else(String::new, |event| format_time(event.at));
-                let what = told(aim.seq).unwrap_or_default();
-                match because {
-                    Some(because) => format!("{at} · {what} ← {because}"),
-                    None => format!("{at} · {what}"),
+        let describe = |seq: Seq| session.trace().get(seq).map(|event| wording::sentence(frame, lang, event));
+        let status = match &self.target {
+            Some(target) => {
+                let links = target.chain.as_ref().map_or(&[][..], |chain| &chain.links);
+                let cause = links.get(1).and_then(|link| describe(link.seq));
+                let at = session.trace().get(target.seq).map_or_else(String::new, |event| format_time(event.at));
+                let description = describe(target.seq).unwrap_or_default();
+                match cause {
+                    Some(cause) => format!("{at} · {description} ← {cause}"),
+                    None => format!("{at} · {description}"),
                 }
             }
             None if self.marks.is_truncated => scene.translate(Text::LanesCut).to_owned(),
@@ -311,15 +309,15 @@ impl SpaceTime {
             }
             None => scene.translate(Text::LanesHint).to_owned(),
         };
-        let button = |sign: &'static str, by: i32, text: Text, at_end: bool| {
+        let button = |symbol: &'static str, steps: i32, text: Text, at_end: bool| {
             html! {
                 <button class="plain boxed" aria-label={scene.translate(text)} title={scene.translate(text)} aria-disabled={at_end.to_string()}
-                    data-testid={if by < 0 { "lanes-closer" } else { "lanes-wider" }} onclick={cx.link().callback(move |_| Msg::Zoom(by))}>{ sign }</button>
+                    data-testid={if steps < 0 { "lanes-closer" } else { "lanes-wider" }} onclick={cx.link().callback(move |_| Msg::Zoom(steps))}>{ symbol }</button>
             }
         };
         html! {
             <div class="spacetime-head">
-                <p id="spacetime-said" class={classes!(self.target.is_none().then_some("soft"))} role="status" data-testid="lanes-said">{ said }</p>
+                <p id="spacetime-said" class={classes!(self.target.is_none().then_some("soft"))} role="status" data-testid="lanes-said">{ status }</p>
                 <span class="soft span">{ format_duration(Duration(SPANS[self.zoom])) }</span>
                 { button("−", 1, Text::LanesWider, self.zoom + 1 == SPANS.len()) }
                 { button("+", -1, Text::LanesCloser, self.zoom == 0) }
@@ -327,14 +325,14 @@ impl SpaceTime {
         }
     }
 
-    fn keys(&self, cx: &Context<Self>) -> impl Fn(KeyboardEvent) + 'static {
+    /*>>key_handler*/ fn keys(&self, cx: &Context<Self>) -> impl Fn(KeyboardEvent) + 'static {
         let link = cx.link().clone();
         let emit = cx.props().emit.clone();
-        let aimed = self.target.as_ref().map(|aim| aim.seq);
+        let target_seq = self.target.as_ref().map(|target| target.seq);
         move |event: KeyboardEvent| {
             let key = event.key();
-            match (ArrowTarget::of_key(&key), aimed) {
-                (Some(way), _) if !event.shift_key() => link.send_message(Msg::Go(way)),
+            match (ArrowTarget::of_key(&key), target_seq) {
+                (Some(direction), _) if !event.shift_key() => link.send_message(Msg::Go(direction)),
                 (None, Some(seq)) if key == "Enter" => emit.emit(Command::ExplainEvent(seq)),
                 _ => return,
             }
@@ -343,7 +341,7 @@ impl SpaceTime {
     }
 }
 
-/// What a click on a lane's name looks at.
+/// Returns the selection that corresponds to a lane, or `None` for the clients' lane.
 fn subject_of(owner: Owner) -> Option<Selected> {
     Some(match owner {
         Owner::Clients => return None,
@@ -353,19 +351,19 @@ fn subject_of(owner: Owner) -> Option<Selected> {
     })
 }
 
-/// The name of a lane. For the pointer alone: keys reach the same by its card on the stage.
-fn name(scene: &Scene, owner: Owner, lane: f64) -> Html {
+/// Renders a lane's clickable label. The label is not focusable, since keyboard users can use the owner's card on the stage.
+/*>>lane_label*/ fn name(scene: &Scene, owner: Owner, lane_height: f64) -> Html {
     let frame = &scene.frame;
-    let alone = frame.view.control.is_empty();
+    let is_unreplicated = frame.view.control.is_empty();
     let (subject, name) = match owner {
         Owner::Clients => (Selected::System, scene.translate(Text::LaneClients).to_owned()),
         Owner::Gateway => (Selected::Gateway, scene.translate(Text::Gateway).to_owned()),
-        Owner::Control(_) if alone => (Selected::Control, scene.translate(Text::LaneControl).to_owned()),
+        Owner::Control(_) if is_unreplicated => (Selected::Control, scene.translate(Text::LaneControl).to_owned()),
         Owner::Control(id) => (Selected::Replica(id), frame.replica_name(id)),
         Owner::Worker(id) => (Selected::Worker(id), frame.node_name(id)),
     };
     html! {
-        <span ~style={format!("height:{lane}px")}
+        <span ~style={format!("height:{lane_height}px")}
             data-about={about_attribute(subject)} onclick={scene.on(Command::Select(subject))}>{ name }</span>
     }
 }

@@ -7,10 +7,12 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::{Html, KeyboardEvent, MouseEvent, PointerEvent, html};
 
-/// How far an arrow moves the height, in pixels, and the division, in thousandths.
-const STEP: (f64, f64) = (24.0, 50.0);
+/// Change in panel height per arrow key press, in pixels.
+const HEIGHT_STEP: f64 = 24.0;
+/// Change in the split position per arrow key press, in thousandths of the total width.
+const SPLIT_STEP: f64 = 50.0;
 
-/// The edge between the stage and the panels.
+/// Renders the divider between the stage and the panels.
 pub fn height_splitter(scene: &Scene) -> Html {
     let layout = scene.ui.layout;
     let move_to = move |event: &PointerEvent| {
@@ -18,14 +20,14 @@ pub fn height_splitter(scene: &Scene) -> Html {
         Some(layout.with_height(bottom - f64::from(event.client_y()), browser::height()))
     };
     let step = move |event: &KeyboardEvent| {
-        let way = match event.key().as_str() {
+        let direction = match event.key().as_str() {
             "ArrowUp" => 1.0,
             "ArrowDown" => -1.0,
             _ => return None,
         };
         let target: Element = event.target()?.dyn_into().ok()?;
-        let now = target.parent_element()?.get_bounding_client_rect().height();
-        Some(layout.with_height(now + way * STEP.0, browser::height()))
+        let current_height = target.parent_element()?.get_bounding_client_rect().height();
+        Some(layout.with_height(current_height + direction * HEIGHT_STEP, browser::height()))
     };
     let default = Layout { panel_height: None, ..layout };
     splitter(
@@ -39,29 +41,29 @@ pub fn height_splitter(scene: &Scene) -> Html {
     )
 }
 
-/// The edge between two panels.
+/// Renders the divider between two side-by-side panels.
 pub fn width_splitter(scene: &Scene) -> Html {
     let layout = scene.ui.layout;
     let move_to = move |event: &PointerEvent| {
-        let whole = edge_of(event)?.get_bounding_client_rect();
-        Some(layout.with_split((f64::from(event.client_x()) - whole.left()) / whole.width().max(1.0) * 1_000.0))
+        let bounds = edge_of(event)?.get_bounding_client_rect();
+        Some(layout.with_split((f64::from(event.client_x()) - bounds.left()) / bounds.width().max(1.0) * 1_000.0))
     };
     let step = move |event: &KeyboardEvent| {
-        let way = match event.key().as_str() {
+        let direction = match event.key().as_str() {
             "ArrowLeft" => -1.0,
             "ArrowRight" => 1.0,
             _ => return None,
         };
-        Some(layout.with_split(f64::from(layout.split) + way * STEP.1))
+        Some(layout.with_split(f64::from(layout.split) + direction * SPLIT_STEP))
     };
     let default = Layout { split: 500, ..layout };
     splitter(scene, "between", Text::PanelsSplit, layout.split / 10, move_to, step, default)
 }
 
-/// What the edge divides: the element that it stands in.
-fn edge_of(event: &PointerEvent) -> Option<Element> {
-    let edge: Element = event.target()?.dyn_into().ok()?;
-    edge.parent_element()
+/// Returns the parent element of the divider that received `event`.
+/*>>splitter_parent*/ fn edge_of(event: &PointerEvent) -> Option<Element> {
+    let divider: Element = event.target()?.dyn_into().ok()?;
+    divider.parent_element()
 }
 
 fn splitter(
@@ -82,9 +84,9 @@ fn splitter(
         }
     };
     let onpointerdown = |event: PointerEvent| {
-        if let Some(edge) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) {
-            // Without a grip the edge still follows a pointer that stays on it.
-            let _ = edge.set_pointer_capture(event.pointer_id());
+        if let Some(divider) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) {
+            // If pointer capture fails, dragging still works while the pointer stays over the divider.
+            let _ = divider.set_pointer_capture(event.pointer_id());
         }
     };
     let emit = scene.emit.clone();

@@ -1,7 +1,6 @@
 //! Announcements for screen readers: one sentence at a time, never faster than it can be heard.
 //!
-//! More happens than a listener can follow. What is heaviest of what happened since the last sentence is said, the newest of
-//! equals, and the rest is left to the list of events. A step by hand says what it did, at once.
+//! Events occur faster than a listener can follow. Only the most important event since the last announcement is announced, with ties going to the newest; the others remain in the event list. A manual step is announced immediately.
 
 use switchyard::ids::Seq;
 use switchyard::session::BranchId;
@@ -10,66 +9,66 @@ use switchyard_picture::frame::Frame;
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::wording;
 
-/// The least time between two sentences while time passes, in milliseconds.
+/// Minimum interval between announcements during playback, in milliseconds.
 const PAUSE_MS: f64 = 2_500.0;
 
-/// Chooses what is said.
+/// The state used to choose which events to announce.
 #[derive(Default)]
 pub struct Announcer {
-    /// The run and the branch that is listened to.
+    /// The ID of the run and the branch being announced.
     run_key: (u32, Option<BranchId>),
-    /// The first event that was not heard.
+    /// The first event that has not been processed yet.
     next: Seq,
     playing: bool,
     announced_ms: Option<f64>,
-    /// The heaviest event since the last sentence.
+    /// Priority and sequence number of the most important event since the last announcement.
     best: Option<(u8, Seq)>,
-    /// The last sentence.
+    /// The text of the latest announcement.
     pub message: String,
 }
 
 impl Announcer {
-    /// Takes in what happened until this frame, at `now_ms` of the page's clock.
+    /// Processes the events up to `frame` and updates `message` if an announcement is due. `now_ms` is the page's wall-clock time.
     pub fn update(&mut self, frame: &Frame, lang: Lang, now_ms: f64) {
-        let place = (frame.run_id, Some(frame.branch));
+        let run_key = (frame.run_id, Some(frame.branch));
         let view = &frame.view;
         let from = std::mem::replace(&mut self.next, view.next);
-        let same = std::mem::replace(&mut self.run_key, place) == place;
-        let played = std::mem::replace(&mut self.playing, frame.playing);
-        if !same {
+        let is_same_run = std::mem::replace(&mut self.run_key, run_key) == run_key;
+        let was_playing = std::mem::replace(&mut self.playing, frame.playing);
+        if !is_same_run {
             self.best = None;
             return;
         }
         let session = frame.session();
         let chosen = if frame.playing && from <= view.next {
-            let new = session.trace().since(from).take_while(|event| event.seq < view.next);
-            new.for_each(|event| self.on_event(event));
+            let new_events = session.trace().since(from).take_while(|event| event.seq < view.next);
+            new_events.for_each(|event| self.on_event(event));
             self.choose(now_ms)
-        } else if played && !frame.playing {
+        } else if was_playing && !frame.playing {
             self.best.take().map(|best| best.1)
         } else {
             self.best = None;
-            // Stepped, or gone somewhere: what happened there last.
+            // After a step or a seek, announce the last event before the new position.
             (from != view.next).then(|| view.next.0.checked_sub(1)).flatten().map(Seq)
         };
         if let Some(event) = chosen.and_then(|seq| session.trace().get(seq)) {
             self.message = wording::news_sentence(frame, lang, event) + lang.translate(Text::FullStop);
-        } else if played && !frame.playing && view.over {
+        } else if was_playing && !frame.playing && view.over {
             self.message = wording::narrate(frame, lang).text;
         }
     }
 
-    /// One more event.
+    /// Makes `event` the pending announcement, unless its priority is 0 or lower than that of the pending one.
     fn on_event(&mut self, event: &Event) {
-        let weight = weight(&event.kind);
-        if weight > 0 && self.best.is_none_or(|best| weight >= best.0) {
-            self.best = Some((weight, event.seq));
+        let event_priority = weight(&event.kind);
+        if event_priority > 0 && self.best.is_none_or(|best| event_priority >= best.0) {
+            self.best = Some((event_priority, event.seq));
         }
     }
 
-    /// What is said now, if it is time.
+    /// Takes the pending event if at least `PAUSE_MS` have passed since the last announcement.
     fn choose(&mut self, now_ms: f64) -> Option<Seq> {
-        if self.announced_ms.is_some_and(|said| now_ms - said < PAUSE_MS) {
+        if self.announced_ms.is_some_and(|last_ms| now_ms - last_ms < PAUSE_MS) {
             return None;
         }
         let best = self.best.take()?;
@@ -78,8 +77,8 @@ impl Announcer {
     }
 }
 
-/// How much an event matters to a listener; 0 is not said.
-fn weight(kind: &EventKind) -> u8 {
+/// Returns the importance of an event to a listener. Events with priority 0 are not announced during playback.
+/*>>priority*/ fn weight(kind: &EventKind) -> u8 {
     match kind {
         EventKind::Broken { .. } => 6,
         EventKind::TookOffice { .. } => 5,
@@ -92,7 +91,7 @@ fn weight(kind: &EventKind) -> u8 {
         | EventKind::NetworkHealed
         | EventKind::PolicyChanged { .. } => 3,
         EventKind::TaskRejected { .. } => 2,
-        // What was sent to a node that is down, or twice, follows from what was said already.
+        // Duplicates and messages to a crashed node are consequences of events that were already announced.
         EventKind::MessageDropped { reason: DropReason::ReceiverDown | DropReason::Duplicate, .. } => 0,
         EventKind::MessageDropped { .. } => 2,
         EventKind::TaskCompleted { late: true, .. } => 1,
@@ -107,11 +106,11 @@ mod tests {
     use switchyard::ids::{NodeId, ReplicaId, TaskId};
     use switchyard::trace::{MessageKind, Site};
 
-    /// A tenth of a second between frames, as the page draws them; what happens in each frame is given.
-    fn said(frames: &[&[EventKind]]) -> Vec<(u64, u64)> {
+    /// Feeds an announcer the events of frames 100 ms apart, as the page does. Returns the time in milliseconds and the sequence number of each announcement.
+    /*>>announcements*/ fn said(frames: &[&[EventKind]]) -> Vec<(u64, u64)> {
         let mut announcer = Announcer::default();
         let mut seq = 0;
-        let mut said = Vec::new();
+        let mut announced = Vec::new();
         for (frame, kinds) in frames.iter().enumerate() {
             for kind in *kinds {
                 let site = Site::Control(ReplicaId(0));
@@ -119,33 +118,33 @@ mod tests {
                 seq += 1;
             }
             let now = frame as u64 * 100;
-            said.extend(announcer.choose(now as f64).map(|seq| (now, seq.0)));
+            announced.extend(announcer.choose(now as f64).map(|seq| (now, seq.0)));
         }
-        said
+        announced
     }
 
     const CRASH: EventKind = EventKind::NodeCrashed { node: NodeId(1), lost: 0 };
-    const OFFICE: EventKind = EventKind::TookOffice { term: 2, open: 0 };
+    /*>>LEADER_ELECTED*/ const OFFICE: EventKind = EventKind::TookOffice { term: 2, open: 0 };
 
     fn drop(reason: DropReason) -> EventKind {
         EventKind::MessageDropped { message: Seq(0), what: MessageKind::Order, reason }
     }
 
     #[test]
-    fn between_two_sentences_there_is_time_to_listen() {
+    fn announcements_are_rate_limited() {
         let every_frame: Vec<&[EventKind]> = vec![&[CRASH]; 300];
-        let said = said(&every_frame);
-        assert_eq!(said.len(), 12, "in half a minute: {said:?}");
-        assert!(said.windows(2).all(|pair| pair[1].0 - pair[0].0 >= PAUSE_MS as u64), "{said:?}");
+        let announced = said(&every_frame);
+        assert_eq!(announced.len(), 12, "in half a minute: {announced:?}");
+        assert!(announced.windows(2).all(|pair| pair[1].0 - pair[0].0 >= PAUSE_MS as u64), "{announced:?}");
     }
 
     #[test]
-    fn the_heaviest_is_said_and_of_equals_the_newest() {
+    fn highest_priority_event_is_announced_and_ties_go_to_the_newest() {
         let lost = drop(DropReason::Lost);
-        let late = EventKind::TaskRejected { task: TaskId(0), reason: switchyard::trace::RejectReason::QueueFull };
-        // The first is said at once; a crash, the leader after it and a loss come while it is read.
+        let rejected = EventKind::TaskRejected { task: TaskId(0), reason: switchyard::trace::RejectReason::QueueFull };
+        // The first frame is announced at once. A crash, an election and lost messages follow during the pause.
         let mut frames: Vec<&[EventKind]> = vec![&[]; 60];
-        let [first, second, third] = [[lost.clone(), late], [CRASH, OFFICE], [lost.clone(), lost]];
+        let [first, second, third] = [[lost.clone(), rejected], [CRASH, OFFICE], [lost.clone(), lost]];
         frames[0] = &first;
         frames[4] = &second;
         frames[9] = &third;
@@ -153,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn what_follows_from_a_crash_is_not_said() {
+    fn consequences_of_a_crash_are_not_announced() {
         let quiet =
             [drop(DropReason::ReceiverDown), drop(DropReason::Duplicate), EventKind::TaskSubmitted { task: TaskId(0) }];
         assert_eq!(said(&[&quiet, &[], &[drop(DropReason::Cut)]]), [(200, 3)]);

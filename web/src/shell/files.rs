@@ -1,7 +1,6 @@
-//! Files that a person hands to the page, by the picker or by dropping them on it.
+//! Opens files that the user picks or drops on the page.
 //!
-//! A folder, and files among which is a dump of a Kubernetes cluster, are shown as a cluster. A database is listed. Of
-//! other files the first is run, or handed to the laboratory if it is a history, a trace or an experiment.
+//! A folder, or a set of files that includes a Kubernetes cluster dump, is shown as a cluster. A database has its contents listed. Otherwise the first file is run, or passed to the laboratory page if it is a history, a trace or an experiment.
 
 mod folder;
 
@@ -24,12 +23,12 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DragEvent, Event, File, FileList, HtmlInputElement};
 use yew::{Callback, TargetCast};
 
-/// The most files of a cluster.
+/// Maximum number of files in a cluster dump.
 const FILES_MAX: usize = 20_000;
-/// How many bytes of a file tell whether it is a dump.
+/// Number of leading bytes read to detect a file's type.
 const HEAD_BYTES: f64 = 131_072.0;
 
-/// The files of a picker, which is emptied: the same file may be chosen again after it was changed.
+/// Returns the files of a file input and clears it, so that the same file can be picked again after being edited.
 pub fn take_picked_files(event: &Event) -> Vec<File> {
     let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return Vec::new() };
     let files = file_vec(input.files());
@@ -37,7 +36,7 @@ pub fn take_picked_files(event: &Event) -> Vec<File> {
     files
 }
 
-/// Opens what is dropped.
+/// Opens the dropped files or folders.
 pub fn open_dropped(event: &DragEvent, emit: Callback<Command>) {
     let Some(data) = event.data_transfer() else { return };
     let files = file_vec(data.files());
@@ -52,16 +51,16 @@ pub fn open_dropped(event: &DragEvent, emit: Callback<Command>) {
 pub fn open(files: Vec<File>, emit: Callback<Command>) {
     spawn_local(async move {
         let mut first_head = None;
-        for (place, file) in files.iter().enumerate().take(FILES_MAX) {
+        for (index, file) in files.iter().enumerate().take(FILES_MAX) {
             let Some(head) = head(file).await else { continue };
             if let Some(command) = open_database(file, &head, &files).await {
                 return emit.emit(command);
             }
-            // A database may hold the text of a dump, and so may its log.
+            // A database's write-ahead log may contain the text of a dump, as may the database itself.
             if !is_log(&head) && is_dump(&head) {
                 return emit.emit(as_cluster(files.clone()));
             }
-            if place == 0 {
+            if index == 0 {
                 first_head = Some(head);
             }
         }
@@ -82,7 +81,7 @@ async fn open_single(file: File, head: &[u8], emit: Callback<Command>) {
     if is_for_lab && redirect_to_lab(&file).await.is_some() {
         return;
     }
-    // A table is refused later, where its columns can still be chosen by hand.
+    // A file that may be a table is rejected later, where the user can still map its columns by hand.
     let foreign =
         ForeignFile::refuse(head).err().filter(|kind| !kind.may_be_table() || file.size() > read::FILE_BYTES_MAX);
     match foreign.map_or(sheet, |kind| Err(kind.to_string())) {
@@ -92,7 +91,7 @@ async fn open_single(file: File, head: &[u8], emit: Callback<Command>) {
     }
 }
 
-/// Leaves for the laboratory, which opens `file`. Returns `None` where that is not possible.
+/// Navigates to the laboratory page, which opens `file`. Returns `None` if that is not possible.
 async fn redirect_to_lab(file: &File) -> Option<JsValue> {
     JsFuture::from(switchyard_browser::hand_over(&Array::of1(file), Place::Laboratory.folder())?).await.ok()
 }
@@ -104,7 +103,7 @@ pub fn open_folder(mut files: Vec<File>, emit: &Callback<Command>) {
     emit.emit(as_cluster(files));
 }
 
-/// Browsers list files in any order, and of an object that stands in two the later counts.
+/// Returns the command that opens `files` as a cluster. Sorts them by name, because browsers list files in any order and the later definition of an object wins.
 fn as_cluster(mut files: Vec<File>) -> Command {
     if files.len() > FILES_MAX {
         return too_many(files[0].name());
@@ -117,24 +116,24 @@ fn too_many(name: String) -> Command {
     Command::ReadFailed(name, format!("> {FILES_MAX} files"))
 }
 
-async fn head(file: &File) -> Option<Vec<u8>> {
+/*>>read_head*/ async fn head(file: &File) -> Option<Vec<u8>> {
     bytes(call(file, "slice", &0.0.into(), &HEAD_BYTES.into())?.unchecked_into()).await.ok()
 }
 
 fn file_vec(list: Option<FileList>) -> Vec<File> {
-    (0..).map_while(|place| list.as_ref()?.get(place)).collect()
+    (0..).map_while(|index| list.as_ref()?.get(index)).collect()
 }
 
-fn get(owner: &JsValue, property: &str) -> JsValue {
-    Reflect::get(owner, &property.into()).unwrap_or_default()
+fn get(object: &JsValue, property: &str) -> JsValue {
+    Reflect::get(object, &property.into()).unwrap_or_default()
 }
 
-/// What a method of up to two arguments returns; `None` when it is not there or throws.
-fn call(owner: &JsValue, method: &str, first: &JsValue, second: &JsValue) -> Option<JsValue> {
-    get(owner, method).dyn_into::<Function>().ok()?.call2(owner, first, second).ok()
+/// Calls a JavaScript method with up to two arguments. Returns `None` if the method is missing or throws.
+fn call(object: &JsValue, method: &str, first: &JsValue, second: &JsValue) -> Option<JsValue> {
+    get(object, method).dyn_into::<Function>().ok()?.call2(object, first, second).ok()
 }
 
-/// Reads `file`, then asks that it be opened as a run.
+/// Reads `file` and emits the command that opens it as a run.
 pub fn read(file: File, emit: Callback<Command>) {
     let name = file.name();
     spawn_local(async move {
@@ -143,44 +142,44 @@ pub fn read(file: File, emit: Callback<Command>) {
                 preload_interpreter(&bytes).await;
                 Command::OpenFile(name, bytes)
             }
-            Err(why) => Command::ReadFailed(name, why),
+            Err(error) => Command::ReadFailed(name, error),
         });
     });
 }
 
-/// Fetches the interpreter if a file has a script, so that opening it blocks nothing. A long file is not read twice for that.
+/// Fetches the interpreter if the file contains a script, so that opening it does not block. Skips large files to avoid parsing them twice.
 async fn preload_interpreter(bytes: &[u8]) {
     if let Some(text) = str::from_utf8(bytes).ok().filter(|text| text.len() <= HEAD_BYTES as usize) {
         switchyard_interpreter::preload_if_needed(|| library::probe_for_script(text)).await;
     }
 }
 
-/// True when what is dragged is a file, and not a piece of text.
+/// Returns whether the dragged data contains files rather than just text.
 pub fn has_files(event: &DragEvent) -> bool {
     event.data_transfer().is_some_and(|data| data.types().includes(&"Files".into(), 0))
 }
 
-/// What is to be done when `file`, one of `all`, begins with `head`; `None` unless it is a database or a log without one.
-pub async fn open_database(file: &File, head: &[u8], all: &[File]) -> Option<Command> {
+/// Returns the command that shows or rejects `file` if it is a database, or a write-ahead log whose database is missing from `all_files`. Returns `None` for other files. `head` holds the file's first bytes.
+pub async fn open_database(file: &File, head: &[u8], all_files: &[File]) -> Option<Command> {
     let name = file.name();
-    if is_log(head) && !all.iter().any(|other| other.name() + WAL_SUFFIX == name) {
+    if is_log(head) && !all_files.iter().any(|other| other.name() + WAL_SUFFIX == name) {
         return Some(Command::Database(Request::Refuse(name, Refusal::WalWithoutDatabase)));
     }
     if !is_database(head) {
         return None;
     }
-    let log = all.iter().find(|other| other.name().strip_suffix(WAL_SUFFIX) == Some(&name));
+    let log = all_files.iter().find(|other| other.name().strip_suffix(WAL_SUFFIX) == Some(&name));
     let mut bytes = [Vec::new(), Vec::new()];
     for (bytes, file) in bytes.iter_mut().zip([file].into_iter().chain(log)) {
         match read::bytes(file.clone()).await {
             Ok(read) => *bytes = read,
-            Err(why) => return Some(Command::ReadFailed(file.name(), why)),
+            Err(error) => return Some(Command::ReadFailed(file.name(), error)),
         }
     }
     Some(Command::Database(match Contents::read(&bytes[0], &bytes[1]) {
         Ok(contents) => {
             Request::Show(OpenedDatabase { name: name.into(), contents: Rc::new(contents), has_wal: log.is_some() })
         }
-        Err(unread) => Request::Refuse(name, Refusal::Unreadable(unread)),
+        Err(error) => Request::Refuse(name, Refusal::Unreadable(error)),
     }))
 }

@@ -1,6 +1,6 @@
-//! The sentence above the stage that says what is going on, and the one thing worth doing next.
+//! The headline above the stage: a sentence describing the current state, and a button for a suggested next action.
 //!
-//! Both follow from the moment alone, so that a link, a lesson and a run of the reader's own have theirs, too.
+//! Both are derived from the current frame alone, so they also work for shared links, lessons and the user's own runs.
 
 use crate::boards::resilience;
 use crate::state::action::input_command;
@@ -16,15 +16,15 @@ use switchyard_picture::wording::describe_violation;
 use switchyard_picture::wording::vocabulary::{mistake_question, profile};
 use yew::Html;
 
-/// What is said, and what is offered.
+/// A headline's text and suggested action.
 #[derive(Clone, PartialEq)]
 struct Headline {
     message: String,
-    /// What the button says, and what it does; nothing when it has to wait.
+    /// The button's label and command. The command is `None` while the action is unavailable.
     offer: Option<(String, Option<Command>)>,
 }
 
-/// The sentence and its button.
+/// Renders the headline and its button.
 pub fn headline(scene: &Scene) -> Html {
     if scene.frame.view.metrics.resilience.is_some()
         && scene.frame.view.control.is_empty()
@@ -37,19 +37,19 @@ pub fn headline(scene: &Scene) -> Html {
 }
 
 impl Headline {
-    fn of(scene: &Scene) -> Self {
+    /*>>from_scene*/ fn of(scene: &Scene) -> Self {
         let headline = Self::of_moment(scene);
         let view = &scene.frame.view;
-        let asked = [Text::LeadWho, Text::LeadVacant].iter().any(|text| headline.message == scene.translate(*text));
-        if scene.frame.playing || scene.frame.at_end() || !(asked || view.next == Seq(0)) {
+        let awaits_leader = [Text::LeadWho, Text::LeadVacant].iter().any(|text| headline.message == scene.translate(*text));
+        if scene.frame.playing || scene.frame.at_end() || !(awaits_leader || view.next == Seq(0)) {
             return headline;
         }
-        // Time stands still before anything happened, or before the answer.
-        let run = if asked { Text::LeadRunOn } else { Text::LeadRun };
-        Self { offer: Some((scene.translate(run).to_owned(), Some(Command::Play(true)))), ..headline }
+        // Playback is paused at the start or before a leader is elected, so offer to play.
+        let label = if awaits_leader { Text::LeadRunOn } else { Text::LeadRun };
+        Self { offer: Some((scene.translate(label).to_owned(), Some(Command::Play(true)))), ..headline }
     }
 
-    fn of_moment(scene: &Scene) -> Self {
+    /*>>for_current_state*/ fn of_moment(scene: &Scene) -> Self {
         let view = &scene.frame.view;
         if let Some(violation) = &view.broken {
             return Self::of_violation(scene, violation);
@@ -58,7 +58,7 @@ impl Headline {
             return Self { message: question.to_owned(), offer: None };
         }
         if scene.ui.shows_picture(&scene.frame) {
-            // The picture tells what happens, and its knob is the thing to try.
+            // The picture explains itself and has its own parameter control, so no action is offered.
             Self { message: summary(scene), offer: None }
         } else if view.control.len() > 1 {
             Self::of_ring(scene)
@@ -69,8 +69,8 @@ impl Headline {
         }
     }
 
-    /// A violated safety property goes before everything else.
-    fn of_violation(scene: &Scene, violation: &Violation) -> Self {
+    /// Returns the headline for a violated safety property, which takes precedence over all others.
+    /*>>for_violation*/ fn of_violation(scene: &Scene, violation: &Violation) -> Self {
         let view = &scene.frame.view;
         let message = describe_violation(&scene.frame, scene.ui.lang, violation) + scene.translate(Text::FullStop);
         Self {
@@ -79,8 +79,8 @@ impl Headline {
         }
     }
 
-    /// Control nodes: their leader is there to be crashed, and what is down to be brought back.
-    fn of_ring(scene: &Scene) -> Self {
+    /// Returns the headline for a replicated control plane, which offers to crash the leader or restart a crashed node.
+    /*>>for_control_nodes*/ fn of_ring(scene: &Scene) -> Self {
         let frame = &scene.frame;
         let lang = scene.ui.lang;
         let nodes = &frame.view.control;
@@ -89,7 +89,7 @@ impl Headline {
         let up = members.len() - down.len();
         let majority = members.len() / 2 + 1;
         let is_leased = || profile(&frame.view).is_some_and(|profile| profile.promises.contains(&Invariant::OneLease));
-        let back = |node: &ControlView| {
+        let restart = |node: &ControlView| {
             let message = lang.fill(Text::LeadBack, &[&node.name]);
             Some((message, input_command(frame, lang, Input::Restart(node.name.clone())).ok()))
         };
@@ -104,43 +104,43 @@ impl Headline {
             (leader, None) => Self { message: summary(scene), offer: crash(leader, Text::LeadCrash) },
             (Some(leader), Some(first)) => {
                 let text = if frame.view.classes.is_empty() { Text::LeadNew } else { Text::LeadNewWhole };
-                Self { message: lang.fill(text, &[&leader.name]), offer: back(first) }
+                Self { message: lang.fill(text, &[&leader.name]), offer: restart(first) }
             }
             (None, Some(first)) if up < majority && !is_leased() => {
                 let counts = [up, members.len(), majority].map(|count| count.to_string());
                 let message = lang.fill(Text::LeadNone, &counts.each_ref().map(String::as_str));
-                Self { message, offer: back(first) }
+                Self { message, offer: restart(first) }
             }
             (None, Some(first)) => {
-                // The candidate is the next to be crashed, as long as a majority is left.
-                let stands =
+                // Offer to crash the candidate too, provided that a majority would remain up.
+                let candidate =
                     nodes.iter().find(|node| node.replica.role == Role::Candidate && node.health == Health::Up);
-                let next = stands.filter(|_| up > majority);
-                let offer = if next.is_some() { crash(next, Text::LeadCrashToo) } else { back(first) };
-                // Behind a cut a leader steps down, and the node that is down may have been a follower.
+                let next = candidate.filter(|_| up > majority);
+                let offer = if next.is_some() { crash(next, Text::LeadCrashToo) } else { restart(first) };
+                // A partitioned leader steps down, so the crashed node may have been a follower.
                 let text = if frame.view.cuts.is_empty() { Text::LeadWho } else { Text::LeadVacant };
                 Self { message: lang.translate(text).to_owned(), offer }
             }
         }
     }
 
-    /// Workers without control nodes: the busiest may crash where its tasks go on elsewhere, and comes back.
-    fn of_workers(scene: &Scene) -> Self {
+    /// Returns the headline for workers without replicated control nodes. Offers to restart a crashed worker or, if a failure detector lets tasks move elsewhere, to crash the busiest one.
+    /*>>for_workers*/ fn of_workers(scene: &Scene) -> Self {
         let frame = &scene.frame;
         let lang = scene.ui.lang;
         let workers = &frame.view.workers;
-        let watched = frame.session().scenario().policies.detect.is_some();
+        let has_failure_detector = frame.session().scenario().policies.detect.is_some();
         if let Some(down) = workers.iter().find(|worker| worker.health == Health::Crashed) {
             let message =
-                lang.fill(if watched { Text::LeadWorkerDown } else { Text::LeadWorkerUnwatched }, &[&down.name]);
-            let back = lang.fill(Text::LeadBack, &[&down.name]);
+                lang.fill(if has_failure_detector { Text::LeadWorkerDown } else { Text::LeadWorkerUnwatched }, &[&down.name]);
+            let restart_label = lang.fill(Text::LeadBack, &[&down.name]);
             return Self {
                 message,
-                offer: Some((back, input_command(frame, lang, Input::Restart(down.name.clone())).ok())),
+                offer: Some((restart_label, input_command(frame, lang, Input::Restart(down.name.clone())).ok())),
             };
         }
-        let busy = |worker: &&WorkerView| (worker.running.len(), std::cmp::Reverse(worker.id));
-        let busiest = workers.iter().filter(|worker| worker.health == Health::Up && watched).max_by_key(busy);
+        let load = |worker: &&WorkerView| (worker.running.len(), std::cmp::Reverse(worker.id));
+        let busiest = workers.iter().filter(|worker| worker.health == Health::Up && has_failure_detector).max_by_key(load);
         let offer = busiest.map(|worker| {
             let command = input_command(frame, lang, Input::Crash(worker.name.clone())).ok();
             (lang.fill(Text::LeadCrashWorker, &[&worker.name]), command)

@@ -1,4 +1,4 @@
-//! The browser's end of [`switchyard_picture::embed::host_messages`]: messages from and to the page around a figure.
+//! The browser side of [`switchyard_picture::embed::host_messages`]: messages exchanged with the host page that embeds this one as a figure.
 
 use crate::browser;
 use js_sys::{Object, Reflect};
@@ -6,11 +6,11 @@ use switchyard_picture::embed::host_messages::{HostCommand, parse_command};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::MessageEvent;
 
-/// An order and its number, if a message is one and comes from the page around this one.
-pub fn parse_order(event: &MessageEvent) -> Option<(f64, Result<HostCommand, String>)> {
+/// Returns the request ID and parsed command, or `None` if `event` is not a command from the host page.
+/*>>parse_request*/ pub fn parse_order(event: &MessageEvent) -> Option<(f64, Result<HostCommand, String>)> {
     let parent = browser::window()?.parent().ok()??;
     let source = event.source()?;
-    if !Object::is(&source, &parent) || browser::window().is_some_and(|own| Object::is(&own, &parent)) {
+    if !Object::is(&source, &parent) || browser::window().is_some_and(|window| Object::is(&window, &parent)) {
         return None;
     }
     let data = event.data();
@@ -22,24 +22,24 @@ pub fn parse_order(event: &MessageEvent) -> Option<(f64, Result<HostCommand, Str
     Some((field("id")?.as_f64()?, parse_command(&text("do"), &text("with"))))
 }
 
-/// Says something to the page around this one.
+/// Posts a message with the given fields to the host page.
 pub fn post(fields: &[(&str, JsValue)]) {
     let Some(parent) = browser::window().and_then(|window| window.parent().ok()?) else { return };
     let message = Object::new();
     let version = ("switchyard", JsValue::from(1));
     for (name, value) in [&version].into_iter().chain(fields) {
-        // An object of ours takes every field.
+        // Setting a property on a fresh object cannot fail.
         let _ = Reflect::set(&message, &JsValue::from(*name), value);
     }
     // Any origin may receive the messages: the figure shows only public data.
     let _ = parent.unchecked_into::<web_sys::Window>().post_message(&message, "*");
 }
 
-/// Answers an order.
+/// Posts the result of request `id` to the host page.
 pub fn answer(id: f64, result: Result<String, String>) {
-    let said = match result {
+    let fields = match result {
         Ok(state) => [("ok", true.into()), ("state", state.into())],
         Err(error) => [("ok", false.into()), ("error", error.into())],
     };
-    post(&[&[("id", id.into())], &said[..]].concat());
+    post(&[&[("id", id.into())], &fields[..]].concat());
 }

@@ -1,7 +1,6 @@
-//! From a pressed key to a verb of the table.
+//! Maps key presses to entries of the `ACTIONS` table.
 //!
-//! Keys belong to the control that has the focus first: a letter typed into a filter is never lost, and the arrows of a
-//! slider move the slider.
+//! The focused control has priority over shortcuts: a character typed into a filter is never lost, and arrow keys move a focused slider.
 
 use super::host_messages;
 use crate::browser;
@@ -10,17 +9,17 @@ use switchyard_picture::actions::{ACTIONS, Action, action};
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, KeyboardEvent};
 
-/// The verb that this key press asks for.
+/// Returns the action triggered by a key press, if any.
 pub fn action_for(event: &KeyboardEvent) -> Option<&'static Action> {
     if event.alt_key() || event.default_prevented() {
         return None;
     }
     let key = event.key();
     if event.ctrl_key() || event.meta_key() {
-        // A text field undoes its own.
+        // Text fields handle shortcuts such as undo themselves.
         let name = format!("Ctrl+{}{}", if event.shift_key() { "Shift+" } else { "" }, key.to_ascii_lowercase());
-        let wanted = ACTIONS.iter().find(|action| action.keys.contains(&name.as_str()));
-        return wanted.filter(|action| {
+        let bound_action = ACTIONS.iter().find(|action| action.keys.contains(&name.as_str()));
+        return bound_action.filter(|action| {
             (matches!(action.key, "palette" | "save") || !is_key_consumed(event, &key)) && !in_dialog(event)
         });
     }
@@ -28,14 +27,13 @@ pub fn action_for(event: &KeyboardEvent) -> Option<&'static Action> {
         return None;
     }
     let name = key_name(&key, event.shift_key());
-    if let Some(remote) = remote(&name) {
-        return browser::is_presenting().then(|| action(remote)).flatten();
+    if let Some(action_key) = remote(&name) {
+        return browser::is_presenting().then(|| action(action_key)).flatten();
     }
     ACTIONS.iter().find(|action| action.keys.contains(&name.as_str()))
 }
 
-/// Hands the keys that turn slides to the page around a figure, before any control sees them. Arrows stay with a control that
-/// has a use for them.
+/// Forwards slide navigation keys to the embedding page before any control receives them. Arrow keys are not forwarded if the focused control uses them.
 pub fn forward_slide_keys(document: &Document) -> EventListener {
     let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     EventListener::new_with_options(document, "keydown", options, |event| {
@@ -50,18 +48,18 @@ pub fn forward_slide_keys(document: &Document) -> EventListener {
     })
 }
 
-/// What the keys of a presenter's remote do while the run is presented. Elsewhere they scroll.
-fn remote(name: &str) -> Option<&'static str> {
+/// Returns the action key bound to a key of a presenter's remote. Outside presentation mode, the page keys scroll instead.
+/*>>remote_control_action*/ fn remote(name: &str) -> Option<&'static str> {
     match name {
         "PageDown" => Some("cue-on"),
         "PageUp" => Some("cue-back"),
-        // Remotes have a key that blackens the screen, and send one of these.
+        // The blank-screen button of a remote sends one of these keys.
         "." | "b" if browser::is_presenting() => Some("blank"),
         _ => None,
     }
 }
 
-/// The key as the table spells it: `Shift+` only where shift does not already make another character.
+/// Returns the key's name as written in `ACTIONS`. `Shift+` is added only for keys that are not characters.
 pub fn key_name(key: &str, shift: bool) -> String {
     if key.chars().count() == 1 {
         return key.to_ascii_lowercase();
@@ -69,13 +67,13 @@ pub fn key_name(key: &str, shift: bool) -> String {
     if shift { format!("Shift+{key}") } else { key.to_owned() }
 }
 
-/// True when something lies over the page and has the focus: what is below must not move.
+/// Returns whether the focus is inside a dialog, in which case shortcuts must not affect the page behind it.
 fn in_dialog(event: &KeyboardEvent) -> bool {
     let focused = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     focused.is_some_and(|focused| focused.closest("dialog").is_ok_and(|dialog| dialog.is_some()))
 }
 
-/// True when the focused control has its own use for the key.
+/// Returns whether the focused control handles `key` itself.
 fn is_key_consumed(event: &KeyboardEvent, key: &str) -> bool {
     let Some(focused) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else { return false };
     match focused.tag_name().as_str() {
@@ -89,10 +87,10 @@ fn is_key_consumed(event: &KeyboardEvent, key: &str) -> bool {
         "BUTTON" | "SUMMARY" | "A" => key == " " || key == "Enter",
         _ => {
             let role = focused.get_attribute("role");
-            let moves = key.starts_with("Arrow") || key == "Home" || key == "End" || key.starts_with("Page");
+            let is_navigation_key = key.starts_with("Arrow") || key == "Home" || key == "End" || key.starts_with("Page");
             match role.as_deref() {
                 Some("button") => key == " " || key == "Enter",
-                Some("slider" | "tab" | "listbox" | "option") => moves,
+                Some("slider" | "tab" | "listbox" | "option") => is_navigation_key,
                 _ => false,
             }
         }

@@ -6,7 +6,7 @@ use crate::widgets::icons::icon;
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// The bar, when there is an offer.
+/// Renders the notice bar, or nothing if there is no offer.
 pub fn offer(scene: &Scene) -> Html {
     scene.ui.offer.as_ref().map(|offer| bar(scene, offer)).unwrap_or_default()
 }

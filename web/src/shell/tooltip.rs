@@ -1,7 +1,6 @@
 //! Tooltips: a small card that describes and explains what is hovered or focused.
 //!
-//! Every mark says what it is about, for the selection; the card reads the same words. It comes after a moment of rest and
-//! goes at once, so that it is not in the way of the next click. It never takes the pointer.
+//! Elements name their subject in a `data-about` attribute, which both selection and tooltips read. The card appears after a short delay and disappears immediately, so it does not obstruct the next click. It never receives pointer events.
 
 use crate::browser;
 use crate::state::{Scene, Selected, parse_about};
@@ -22,38 +21,40 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, PointerEvent};
 use yew::{Component, Context, Html, html};
 
-/// How long something has to be pointed at, in milliseconds.
+/// Hover time before the tooltip appears, in milliseconds.
 const HOVER_MS: u32 = 350;
-/// How far back the last decision about something is looked for, in events.
-const LOOK_BACK: usize = 6_000;
-/// About how large the card is, in pixels.
-const SIZE: (f64, f64) = (320.0, 110.0);
+/// Number of recent events searched for the last decision about a subject.
+/*>>SEARCHED_EVENTS_MAX*/ const LOOK_BACK: usize = 6_000;
+/// Approximate width of the card, in pixels.
+const CARD_WIDTH: f64 = 320.0;
+/// Approximate height of the card, in pixels.
+const CARD_HEIGHT: f64 = 110.0;
 
-/// What the card is told.
+/// A message to the [`Tooltip`] component.
 pub enum Msg {
-    /// The pointer or the focus came to this, at this place of the window.
+    /// The pointer or the focus entered an element that has a tooltip.
     Over(Spot),
-    /// It rested there.
+    /// The hover delay elapsed.
     Dwell,
-    /// It went away.
+    /// The pointer or the focus left, or other input dismissed the tooltip.
     Out,
 }
 
-/// What is pointed at.
-pub struct Spot {
-    /// What it is about, or the meaning of a word.
-    words: String,
-    /// The word that has this meaning.
+/// The hovered or focused element, with its position in the window.
+/*>>HoverTarget*/ pub struct Spot {
+    /// The element's `data-about` attribute or, for a glossary term, its definition.
+    /*>>content*/ words: String,
+    /// The glossary term, if the element is one.
     term: Option<String>,
-    /// Which stage it is on.
+    /// The stage that contains the element.
     side: StageSide,
     x: f64,
     y: f64,
 }
 
-/// The card.
+/// The tooltip component.
 pub struct Tooltip {
-    over: Option<Spot>,
+    /*>>target*/ over: Option<Spot>,
     shown: bool,
     hover_timer: Option<Timeout>,
     _listeners: Vec<EventListener>,
@@ -69,13 +70,13 @@ impl Component for Tooltip {
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Over(spot) => {
-                if self.over.as_ref().is_some_and(|over| (&over.words, over.side) == (&spot.words, spot.side)) {
+            Msg::Over(target) => {
+                if self.over.as_ref().is_some_and(|current| (&current.words, current.side) == (&target.words, target.side)) {
                     return false;
                 }
                 let link = cx.link().clone();
                 self.hover_timer = Some(Timeout::new(HOVER_MS, move || link.send_message(Msg::Dwell)));
-                self.over = Some(spot);
+                self.over = Some(target);
                 std::mem::take(&mut self.shown)
             }
             Msg::Dwell => {
@@ -95,17 +96,17 @@ impl Component for Tooltip {
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
-        let Some(Spot { words, term, side, x, y }) = self.over.as_ref().filter(|_| self.shown) else { return html! {} };
+        let Some(Spot { words: content, term, side, x, y }) = self.over.as_ref().filter(|_| self.shown) else { return html! {} };
         let mut scene = cx.props().clone();
         if let Some(lane) = cx.props().frame.protocol_frames.iter().find(|lane| lane.side == *side) {
             scene.frame = lane.clone();
         }
-        if let (StageSide::Compared, Some(beside)) = (side, &cx.props().frame.compared) {
-            scene.frame = beside.frame.clone();
+        if let (StageSide::Compared, Some(compared)) = (side, &cx.props().frame.compared) {
+            scene.frame = compared.frame.clone();
         }
         let card = match term {
-            Some(title) => Some(Card { title: title.clone(), lines: vec![words.clone()] }),
-            None => words.split(' ').find_map(|word| card_of(&scene, word)),
+            Some(title) => Some(Card { title: title.clone(), lines: vec![content.clone()] }),
+            None => content.split(' ').find_map(|token| card_of(&scene, token)),
         };
         let Some(card) = card else { return html! {} };
         html! {
@@ -117,56 +118,56 @@ impl Component for Tooltip {
     }
 }
 
-/// Beside the pointer, within the window.
+/// Returns the CSS that positions the card next to the pointer and inside the window.
 fn position_style(x: f64, y: f64) -> String {
     let size = |side: Result<wasm_bindgen::JsValue, _>| side.ok().and_then(|side| side.as_f64()).unwrap_or(1_000.0);
     let window = browser::window();
-    let (width, height) = window.map_or((1_000.0, 800.0), |it| (size(it.inner_width()), size(it.inner_height())));
-    let left = (x + 14.0).min(width - SIZE.0 - 8.0).max(8.0) as u32;
-    if y + SIZE.1 + 24.0 > height {
+    let (width, height) = window.map_or((1_000.0, 800.0), |window| (size(window.inner_width()), size(window.inner_height())));
+    let left = (x + 14.0).min(width - CARD_WIDTH - 8.0).max(8.0) as u32;
+    if y + CARD_HEIGHT + 24.0 > height {
         format!("left:{left}px;bottom:{}px", (height - y + 12.0).max(8.0) as u32)
     } else {
         format!("left:{left}px;top:{}px", (y + 16.0) as u32)
     }
 }
 
-/// A name and what there is to say.
+/// The contents of a tooltip.
 struct Card {
     title: String,
     lines: Vec<String>,
 }
 
-/// What there is to say about a word of `data-about`.
-fn card_of(scene: &Scene, word: &str) -> Option<Card> {
-    if let Some(seq) = word.strip_prefix("event-").and_then(|seq| seq.parse().ok()) {
+/// Returns the tooltip for one token of a `data-about` attribute.
+fn card_of(scene: &Scene, token: &str) -> Option<Card> {
+    if let Some(seq) = token.strip_prefix("event-").and_then(|seq| seq.parse().ok()) {
         return event(scene, Seq(seq));
     }
-    let plain =
+    let simple_card =
         |title: Text, line: &str| Some(Card { title: scene.translate(title).to_owned(), lines: vec![line.to_owned()] });
-    if word == TERM {
+    if token == TERM {
         let lines = vec![scene.vocabulary().reword(meaning(scene.ui.lang, Text::FigTerm)?).into_owned()];
         return Some(Card { title: scene.vocabulary().translate(Text::FigTerm), lines });
     }
     let frame = &scene.frame;
-    let subject = parse_about(word)?;
+    let subject = parse_about(token)?;
     let session = frame.session();
     let card = |title: String, state: String| {
-        // Reasons are read in the branch that is shown.
+        // Explanations are available only for the main branch on display, not for the compared one.
         if frame.side == StageSide::Compared {
             return Some(Card { title, lines: vec![state] });
         }
         let recent = || session.trace().until(frame.view.next).rev().take(LOOK_BACK);
-        let decided =
+        let decision_event =
             recent().find(|event| is_about(event, subject) && decision::decision_reason(&event.kind).is_some());
-        let brief = decided.and_then(|event| decision::brief_explanation(&scene.frame, scene.ui.lang, event.seq));
-        let noted = || {
-            let noted = recent().find(|event| is_about(event, subject) && event.kind.milestone().is_some());
-            noted.map(|event| wording::sentence(frame, scene.ui.lang, event))
+        let brief = decision_event.and_then(|event| decision::brief_explanation(&scene.frame, scene.ui.lang, event.seq));
+        let last_milestone = || {
+            let milestone = recent().find(|event| is_about(event, subject) && event.kind.milestone().is_some());
+            milestone.map(|event| wording::sentence(frame, scene.ui.lang, event))
         };
         let mut lines = vec![state];
         match brief {
-            Some((decided, rule)) => lines.extend([decided, rule]),
-            None => lines.extend(noted()),
+            Some((outcome, rule)) => lines.extend([outcome, rule]),
+            None => lines.extend(last_milestone()),
         }
         lines.retain(|line| !line.is_empty());
         Some(Card { title, lines })
@@ -205,8 +206,8 @@ fn card_of(scene: &Scene, word: &str) -> Option<Card> {
                 Health::Crashed => scene.translate(Text::Crashed),
                 _ => scene.vocabulary().role_label(node),
             };
-            let period = scene.vocabulary().term_label(node.replica.current_term);
-            let mut card = card(node.name.clone(), scene.vocabulary().fill(Text::RoleInTerm, &[role, &period]))?;
+            let term_label = scene.vocabulary().term_label(node.replica.current_term);
+            let mut card = card(node.name.clone(), scene.vocabulary().fill(Text::RoleInTerm, &[role, &term_label]))?;
             let label = role_text(node.replica.role, learner);
             card.lines.extend(
                 meaning(scene.ui.lang, label)
@@ -217,14 +218,14 @@ fn card_of(scene: &Scene, word: &str) -> Option<Card> {
         }
         Selected::Container(id) => card(frame.container_name(id), String::new()),
         Selected::Service(id) => card(frame.service_name(id), String::new()),
-        Selected::Gateway => plain(Text::GatewayTitle, scene.translate(Text::GatewayHint)),
-        Selected::Control => plain(Text::Ledger, meaning(scene.ui.lang, Text::Ledger)?),
+        Selected::Gateway => simple_card(Text::GatewayTitle, scene.translate(Text::GatewayHint)),
+        Selected::Control => simple_card(Text::Ledger, meaning(scene.ui.lang, Text::Ledger)?),
         Selected::System => None,
     }
 }
 
-/// An event, with what it came of.
-fn event(scene: &Scene, seq: Seq) -> Option<Card> {
+/// Returns the tooltip for an event, including its cause.
+/*>>event_card*/ fn event(scene: &Scene, seq: Seq) -> Option<Card> {
     let frame = &scene.frame;
     let lang = scene.ui.lang;
     let session = frame.session();
@@ -246,16 +247,16 @@ fn is_about(event: &Event, subject: Selected) -> bool {
     }
 }
 
-/// Follows the pointer and the focus over the whole page.
+/// Registers document-wide listeners that track the pointer and the focus.
 fn listeners(cx: &Context<Tooltip>) -> Vec<EventListener> {
     let Some(document) = browser::document() else { return Vec::new() };
     let listen = |name: &'static str, message: fn(&web_sys::Event) -> Msg| {
         let link = cx.link().clone();
         EventListener::new(&document, name, move |event| link.send_message(message(event)))
     };
-    let mut all = vec![
+    let mut listeners = vec![
         listen("pointerover", |event| match event.dyn_ref::<PointerEvent>() {
-            // A finger points at nothing without pressing it.
+            // Touch input has no hover.
             Some(pointer) if pointer.pointer_type() != "touch" => {
                 over(event, Some((f64::from(pointer.client_x()), f64::from(pointer.client_y()))))
             }
@@ -263,31 +264,31 @@ fn listeners(cx: &Context<Tooltip>) -> Vec<EventListener> {
         }),
         listen("focusin", |event| over(event, None)),
     ];
-    all.extend(["pointerdown", "keydown", "focusout", "wheel"].map(|name| listen(name, |_| Msg::Out)));
-    all
+    listeners.extend(["pointerdown", "keydown", "focusout", "wheel"].map(|name| listen(name, |_| Msg::Out)));
+    listeners
 }
 
-/// What an event of the browser points at.
-fn over(event: &web_sys::Event, at: Option<(f64, f64)>) -> Msg {
+/// Converts a DOM event into a tooltip message. `at` is the pointer position, or `None` for a focus event.
+/*>>hover_message*/ fn over(event: &web_sys::Event, at: Option<(f64, f64)>) -> Msg {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    // What has the focus by a click was looked at already; a word is touched for its meaning alone.
+    // An element focused by a click has already been inspected. Glossary terms are exempt, since they are tapped only for their definition.
     let target = target.filter(|target| at.is_some() || target.matches(":focus-visible, .term").unwrap_or(false));
     let found = target.and_then(|target| target.closest("[data-about], [data-meaning]").ok().flatten());
     let Some(element) = found else { return Msg::Out };
     let meaning = element.get_attribute("data-meaning");
     let term = meaning.is_some().then(|| element.text_content().unwrap_or_default());
-    let Some(words) = meaning.or_else(|| element.get_attribute("data-about")) else { return Msg::Out };
+    let Some(content) = meaning.or_else(|| element.get_attribute("data-about")) else { return Msg::Out };
     let (x, y) = at.unwrap_or_else(|| {
-        let shape = element.get_bounding_client_rect();
-        (shape.right(), shape.bottom())
+        let bounds = element.get_bounding_client_rect();
+        (bounds.right(), bounds.bottom())
     });
-    let there = element.closest("#yard-there").is_ok_and(|scene_view| scene_view.is_some());
+    let is_compared = element.closest("#yard-there").is_ok_and(|scene_view| scene_view.is_some());
     let lane =
         element.closest(".protocol").ok().flatten().and_then(|lane| lane.get_attribute("data-lane")?.parse().ok());
     Msg::Over(Spot {
-        words,
+        words: content,
         term,
-        side: lane.map_or(if there { StageSide::Compared } else { StageSide::Shown }, StageSide::Lane),
+        side: lane.map_or(if is_compared { StageSide::Compared } else { StageSide::Shown }, StageSide::Lane),
         x,
         y,
     })

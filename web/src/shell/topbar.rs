@@ -1,4 +1,4 @@
-//! The header: the places of the site, which scenario runs, and what can be done with the page.
+//! The page header: site navigation, the scenario selector and page-level actions.
 
 use super::files;
 use crate::browser;
@@ -11,18 +11,18 @@ use switchyard_picture::text::{GROUPS, Text, scenario_group, scenario_title};
 use switchyard_places::{Place, header};
 use yew::{Event, Html, html};
 
-/// The value of the chooser's line for a scenario that is not built in.
+/// Option value in the scenario selector for a scenario that is not built in.
 const CUSTOM: &str = "own";
-/// ... and of the line for the table of jobs.
+/// Option value in the scenario selector for the editable job table.
 const JOBS: &str = "jobs";
 
-/// The bar.
+/// Renders the page header.
 pub fn top_bar(scene: &Scene) -> Html {
     let lang = scene.ui.lang;
     html! {
         <header class="top">
             <a class="skip" href="#stage" onclick={|event: yew::MouseEvent| {
-                // The address belongs to the run: the focus moves without it.
+                // The URL fragment encodes the run, so move the focus without following the link.
                 event.prevent_default();
                 browser::focus("stage");
                 browser::focus_first("[data-member][tabindex='0'], #at-ledger, #field");
@@ -43,38 +43,38 @@ pub fn top_bar(scene: &Scene) -> Html {
     }
 }
 
-fn chooser(scene: &Scene) -> Html {
-    let hidden = scene.ui.cluster.is_some();
-    let typing = scene.ui.jobs.is_some();
-    let chosen = scene.ui.builtin_index.filter(|_| !hidden);
+/*>>scenario_selector*/ fn chooser(scene: &Scene) -> Html {
+    let shows_cluster = scene.ui.cluster.is_some();
+    let is_editing_jobs = scene.ui.jobs.is_some();
+    let chosen = scene.ui.builtin_index.filter(|_| !shows_cluster);
     let onchange = filter_callback(&scene.emit, |event: Event| {
         let key = browser::selected_value(&event)?;
         if key == JOBS {
             return Some(Command::Jobs(JobsRequest::Open));
         }
-        library::builtins().position(|(known, _)| known == key).map(Command::OpenBuiltin)
+        library::builtins().position(|(candidate, _)| candidate == key).map(Command::OpenBuiltin)
     });
     let lang = scene.ui.lang;
-    let line = |(place, (key, title)): (usize, (&'static str, &'static str))| {
+    let render_option = |(index, (key, title)): (usize, (&'static str, &'static str))| {
         let title = scenario_title(lang, key).unwrap_or(title);
-        html! { <option key={place} value={key} selected={chosen == Some(place)}>{ title }</option> }
+        html! { <option key={index} value={key} selected={chosen == Some(index)}>{ title }</option> }
     };
     let group = |group: Text| {
-        let lines = library::builtins().enumerate().filter(move |(_, (key, _))| scenario_group(key) == group);
-        html! { <optgroup label={scene.translate(group)}>{ for lines.map(line) }</optgroup> }
+        let scenarios = library::builtins().enumerate().filter(move |(_, (key, _))| scenario_group(key) == group);
+        html! { <optgroup label={scene.translate(group)}>{ for scenarios.map(render_option) }</optgroup> }
     };
     html! {
         <select class="chooser" aria-label={scene.translate(Text::Scenario)} data-testid="scenario" {onchange}>
-            if chosen.is_none() && !typing {
+            if chosen.is_none() && !is_editing_jobs {
                 <option value={CUSTOM} selected=true>{ title(scene) }</option>
             }
-            <option value={JOBS} selected={typing}>{ scene.translate(Text::JobsTitle) }</option>
+            <option value={JOBS} selected={is_editing_jobs}>{ scene.translate(Text::JobsTitle) }</option>
             { for GROUPS.map(group) }
         </select>
     }
 }
 
-/// What the scenario that runs is called.
+/// Returns the title of the current scenario.
 pub fn title(scene: &Scene) -> String {
     scene.ui.title(&scene.frame)
 }
@@ -82,7 +82,7 @@ pub fn title(scene: &Scene) -> String {
 fn file_input(scene: &Scene) -> Html {
     let emit = scene.emit.clone();
     let onchange = move |event: Event| files::open(files::take_picked_files(&event), emit.clone());
-    // The menu clicks it: a browser asks for files at a click alone.
+    // The menu clicks this hidden input, because browsers open the file picker only on a click.
     html! {
         <input type="file" id="open-file" hidden=true multiple=true accept=".yaml,.yml,.rhai,.json,.gz,.swf,.csv,.tsv,.xlsx,.jtl,.dot,.gv,.txt,.edn,.log,.switchyard,.db,.db-wal" data-testid="open"
             aria-label={scene.translate(Text::OpenHint)} {onchange} />

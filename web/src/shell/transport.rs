@@ -1,4 +1,4 @@
-//! The transport: play, step, speed, the timeline with its playhead, branches, and the time. It never moves.
+//! The transport bar, which has a fixed position and holds the playback controls: play, step, speed, the timeline with its playhead, branches and the clock.
 
 use super::marks::marks;
 use crate::dialogs::branches::{chooser, seek_on, tree};
@@ -14,13 +14,13 @@ use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, KeyboardEvent, TargetCast, classes, html};
 
-/// Columns of the density drawing.
+/// Number of columns in the event density graph.
 const COLUMNS: usize = 200;
-/// The most leaders that the rail shows.
+/// Maximum number of leadership periods drawn on the timeline.
 const LEADERS_MAX: usize = 200;
 
-/// The transport, with what a mode lays over the timeline and puts after it.
-pub fn transport(scene: &Scene, [over, after]: [Html; 2]) -> Html {
+/// Renders the transport bar. The current mode supplies an `overlay` for the timeline and `trailing` content to follow it.
+pub fn transport(scene: &Scene, [overlay, trailing]: [Html; 2]) -> Html {
     let frame = &scene.frame;
     html! {
         <footer class="transport" aria-label={scene.translate(Text::Transport)}>
@@ -28,12 +28,12 @@ pub fn transport(scene: &Scene, [over, after]: [Html; 2]) -> Html {
                 { for ["start", "step-back", "play", "step", "end"].iter().map(|key| button(scene, key)) }
             </div>
             { speed(scene) }
-            <div class={classes!("course", (frame.branches.len() > 1).then_some("forked"))}>{ timeline(scene) }{ tree(scene) }{ over }</div>
-            { after }
+            <div class={classes!("course", (frame.branches.len() > 1).then_some("forked"))}>{ timeline(scene) }{ tree(scene) }{ overlay }</div>
+            { trailing }
             { chooser(scene) }
             { stops(scene) }
             <output class="clock" id="clock" data-testid="time" aria-label={scene.translate(Text::Time)}>
-                // Written by the painter, which is the only one that knows the time of every frame.
+                // Filled in by `Painter`, which alone runs on every animation frame.
             </output>
             if frame.is_behind { <span class="behind" aria-hidden="true">{ "⌛" }</span> }
         </footer>
@@ -42,26 +42,26 @@ pub fn transport(scene: &Scene, [over, after]: [Html; 2]) -> Html {
 
 fn button(scene: &Scene, key: &'static str) -> Html {
     let Some(action) = actions::action(key) else { return html! {} };
-    let situation = ActionContext::of(&scene.frame, &scene.ui);
-    let rule = situation.command(action);
+    let context = ActionContext::of(&scene.frame, &scene.ui);
+    let command = context.command(action);
     let playing = scene.frame.playing;
-    let (sign, label) = match (key, playing) {
+    let (icon_name, label) = match (key, playing) {
         ("play", true) => ("pause", scene.translate(Text::Pause)),
         ("play", false) if scene.frame.at_end() => ("undo", scene.translate(Text::Replay)),
         ("play", false) => ("play", scene.translate(Text::Play)),
         _ => (key, scene.translate(action.label)),
     };
-    let keys = action.keys.first().map_or(String::new(), |key| format!(" ({})", actions::key_label(key)));
-    let title = match &rule {
-        Ok(_) => format!("{label}{keys}"),
+    let shortcut_hint = action.keys.first().map_or(String::new(), |key| format!(" ({})", actions::key_label(key)));
+    let title = match &command {
+        Ok(_) => format!("{label}{shortcut_hint}"),
         Err(reason) => format!("{label}: {reason}"),
     };
-    let disabled = rule.is_err();
-    let onclick = rule.map_or_else(|_| Callback::noop(), |command| scene.on(command));
+    let disabled = command.is_err();
+    let onclick = command.map_or_else(|_| Callback::noop(), |command| scene.on(command));
     html! {
         <button class={classes!("round", (key == "play").then_some("primary"))} {title} aria-label={label} data-testid={key}
             aria-disabled={disabled.to_string()} {onclick}>
-            { icon(sign) }
+            { icon(icon_name) }
         </button>
     }
 }
@@ -85,40 +85,40 @@ fn speed(scene: &Scene) -> Html {
 
 fn timeline(scene: &Scene) -> Html {
     let frame = &scene.frame;
-    let reach = frame.timeline_end;
-    let share = |at: Time| at.0 as f64 / reach.0.max(1) as f64 * 100.0;
-    let place = |at: Time| format!("left:{}%", format_decimal(share(at).clamp(0.0, 100.0), 2));
-    let seek = seek_on(scene, ".timeline", reach);
+    let timeline_end = frame.timeline_end;
+    let percent = |at: Time| at.0 as f64 / timeline_end.0.max(1) as f64 * 100.0;
+    let left_style = |at: Time| format!("left:{}%", format_decimal(percent(at).clamp(0.0, 100.0), 2));
+    let seek = seek_on(scene, ".timeline", timeline_end);
     let onkeydown = slider_keys(scene);
     html! {
         <div class="timeline" role="slider" tabindex="0" data-testid="scrubber" aria-label={scene.translate(Text::Scrubber)}
-            aria-valuemin="0" aria-valuemax={(reach.0 / 1_000).to_string()} aria-valuenow={(frame.view.now.0 / 1_000).to_string()}
+            aria-valuemin="0" aria-valuemax={(timeline_end.0 / 1_000).to_string()} aria-valuenow={(frame.view.now.0 / 1_000).to_string()}
             aria-valuetext={format_time(frame.view.now)} onpointerdown={seek.clone()} onpointermove={seek} {onkeydown}>
             <svg class="density" viewBox={format!("0 0 {COLUMNS} 20")} preserveAspectRatio="none" aria-hidden="true">
-                <path d={density(&frame.final_frame.as_ref().unwrap_or(frame).timeline.density_heights(reach, COLUMNS))} />
+                <path d={density(&frame.final_frame.as_ref().unwrap_or(frame).timeline.density_heights(timeline_end, COLUMNS))} />
             </svg>
             <div class="rail">
-                <div class="known" ~style={format!("width:{}%", format_decimal(share(frame.known_until).min(100.0), 2))}></div>
-                // Who led when, in the colours of the terms; a later leader lies over a stale one.
+                <div class="known" ~style={format!("width:{}%", format_decimal(percent(frame.known_until).min(100.0), 2))}></div>
+                // Leadership periods, coloured by term. A newer leader is drawn over a stale one.
                 { for frame.timeline.term_history().leaders().into_iter().take(LEADERS_MAX).rev().map(|(term, from, end)| {
-                    let end = end.unwrap_or(frame.known_until).min(reach);
-                    let width = share(end) - share(from);
-                    html! { <i class={term_class(term)} ~style={format!("left:{}%;width:{}%", format_decimal(share(from), 2), format_decimal(width.max(0.0), 2))}></i> }
+                    let end = end.unwrap_or(frame.known_until).min(timeline_end);
+                    let width = percent(end) - percent(from);
+                    html! { <i class={term_class(term)} ~style={format!("left:{}%;width:{}%", format_decimal(percent(from), 2), format_decimal(width.max(0.0), 2))}></i> }
                 }) }
             </div>
             { marks(scene) }
             { for frame.branches.iter().filter(|branch| branch.id == frame.branch).filter_map(|branch| branch.parent).map(|(_, at)| {
-                html! { <span class="fork" ~style={place(at)} aria-hidden="true"></span> }
+                html! { <span class="fork" ~style={left_style(at)} aria-hidden="true"></span> }
             }) }
-            if let Some(parting) = frame.compared.as_ref().and_then(|beside| beside.branch_point.as_ref()) {
-                <span class="parted-line" data-testid="parted-line" data-at={parting.at.0.to_string()} ~style={place(parting.at)} aria-hidden="true"></span>
+            if let Some(branch_point) = frame.compared.as_ref().and_then(|compared| compared.branch_point.as_ref()) {
+                <span class="parted-line" data-testid="parted-line" data-at={branch_point.at.0.to_string()} ~style={left_style(branch_point.at)} aria-hidden="true"></span>
             }
             <span class="playhead" id="playhead" aria-hidden="true"></span>
         </div>
     }
 }
 
-/// Arrows, Home and End on the focused timeline: the same verbs as elsewhere, with jumps where a step would be too small.
+/// Returns the key handler of the focused timeline. Arrows, Home and End trigger the standard time actions, but arrows jump because a step would be too small.
 fn slider_keys(scene: &Scene) -> Callback<KeyboardEvent> {
     let frame = scene.frame.clone();
     let emit = scene.emit.clone();
@@ -132,26 +132,26 @@ fn slider_keys(scene: &Scene) -> Callback<KeyboardEvent> {
             _ => return,
         };
         event.prevent_default();
-        let wanted = ACTIONS.iter().find(|action| action.group == Group::Time && action.keys.contains(&name));
-        let situation = ActionContext::of(&frame, &ui);
-        if let Some(Ok(command)) = wanted.map(|action| situation.command(action)) {
+        let bound_action = ACTIONS.iter().find(|action| action.group == Group::Time && action.keys.contains(&name));
+        let context = ActionContext::of(&frame, &ui);
+        if let Some(Ok(command)) = bound_action.map(|action| context.command(action)) {
             emit.emit(command);
         }
     })
 }
 
-/// The outline of the density, as a path that closes on the ground line.
+/// Returns the SVG path of the event density graph, closed along the baseline.
 pub(crate) fn density(heights: &[f64]) -> String {
     let mut path = String::from("M0 20");
-    for (place, height) in heights.iter().enumerate() {
-        path.push_str(&format!("L{place} {}", 20 - (height * 18.0) as i32));
+    for (column, height) in heights.iter().enumerate() {
+        path.push_str(&format!("L{column} {}", 20 - (height * 18.0) as i32));
     }
     path.push_str(&format!("L{} 20Z", heights.len()));
     path
 }
 
-/// The door to stops and jumps; it says how many sentences are waited for.
-fn stops(scene: &Scene) -> Html {
+/// Renders the button that opens the breakpoints dialog, with the number of active stop conditions.
+/*>>breakpoints_button*/ fn stops(scene: &Scene) -> Html {
     let count = scene.frame.stop_conditions.len();
     let title = format!("{} (b)", scene.translate(Text::StopsAction));
     html! {

@@ -1,4 +1,4 @@
-//! The mark of one message: a circle whose shape and colour say what it is, with a sign inside an answer.
+//! The SVG marker of a message: a circle styled by message kind, with a plus or minus inside a granted or refused reply.
 
 use super::style::MessageStyle;
 use switchyard_picture::layout::geometry::Point;
@@ -6,38 +6,38 @@ use switchyard_picture::layout::message::{MINUS, PLUS};
 use switchyard_picture::numbers;
 use web_sys::{Document, Element};
 
-const SVG: &str = "http://www.w3.org/2000/svg";
+/*>>SVG_NAMESPACE*/ const SVG: &str = "http://www.w3.org/2000/svg";
 
-/// A circle that stands for one message at a time.
+/// A reusable circle that represents one message at a time.
 pub(super) struct Dot {
     circle: Element,
-    /// What a reply says, inside the circle; made when it is first needed.
+    /// The plus or minus inside a reply's circle, created on first use.
     sign: Option<Element>,
     granted: Option<bool>,
-    /// `None` while it stands for nothing.
+    /// The current style, or `None` while the dot is unused.
     style: Option<MessageStyle>,
     at: Option<Point>,
 }
 
 impl Dot {
-    /// One more circle in this layer.
+    /// Creates a circle and appends it to `layer`.
     pub(super) fn new(document: &Document, layer: &Element) -> Option<Self> {
         let circle = document.create_element_ns(Some(SVG), "circle").ok()?;
         layer.append_child(&circle).ok()?;
         Some(Self { circle, sign: None, granted: None, style: None, at: None })
     }
 
-    /// False when the layer was drawn anew without it.
+    /// Returns whether the circle is still in the document. Re-creating the layer detaches it.
     pub(super) fn is_drawn(&self) -> bool {
         self.circle.is_connected()
     }
 
-    /// Forgets where it is: the layout has changed.
+    /// Clears the cached position after a layout change.
     pub(super) fn clear_position(&mut self) {
         self.at = None;
     }
 
-    /// No message needs it.
+    /// Hides the dot while no message uses it.
     pub(super) fn hide(&mut self, document: &Document, layer: &Element) {
         if self.style.take().is_some() {
             write(&self.circle, "class", "off");
@@ -45,14 +45,14 @@ impl Dot {
         self.set_label(document, layer, None);
     }
 
-    pub(super) fn set_style(&mut self, look: MessageStyle) {
-        if self.style != Some(look) {
-            write(&self.circle, "class", &look.class());
-            self.style = Some(look);
+    pub(super) fn set_style(&mut self, style: MessageStyle) {
+        if self.style != Some(style) {
+            write(&self.circle, "class", &style.class());
+            self.style = Some(style);
         }
     }
 
-    /// Puts a plus or a minus inside.
+    /// Shows a plus if `granted` is true, a minus if it is false, and no sign for `None`.
     pub(super) fn set_label(&mut self, document: &Document, layer: &Element, granted: Option<bool>) {
         if self.granted == granted {
             return;
@@ -83,13 +83,13 @@ impl Dot {
 }
 
 pub(super) fn write(element: &Element, name: &str, value: &str) {
-    // These names and values are always well formed, which is all that the browser objects to.
+    // `set_attribute` fails only on malformed input, which the callers never pass.
     let _ = element.set_attribute(name, value);
 }
 
-/// A coordinate with the minus that browsers read; people read another.
-pub(crate) fn coordinate(value: f64, places: u32) -> String {
-    let text = numbers::format_decimal(value, places);
+/// Formats a coordinate with an ASCII minus, since browsers cannot parse the typographic one.
+pub(crate) fn coordinate(value: f64, decimals: u32) -> String {
+    let text = numbers::format_decimal(value, decimals);
     text.strip_prefix('−').map_or_else(|| text.clone(), |digits| format!("-{digits}"))
 }
 
@@ -98,7 +98,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn coordinates_are_for_browsers() {
+    fn coordinates_use_an_ascii_minus() {
         assert_eq!(coordinate(-7.0, 1), "-7.0");
         assert_eq!(coordinate(12.34, 1), "12.3");
     }

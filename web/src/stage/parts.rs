@@ -1,19 +1,19 @@
-//! Components that the gateway, the ring and the cards share.
+//! Components shared by the gateway, the ring of control nodes and the worker cards.
 
 use crate::browser;
 use crate::state::{Command, Selected};
 use yew::{Callback, Html, MouseEvent, html};
 
-/// The mark of a node that is cut off from a control node.
-pub(super) fn cut_mark(cut: Option<&str>) -> Html {
-    let Some(said) = cut else { return html! {} };
-    html! { <span class="cut-mark" role="img" aria-label={said.to_owned()} title={said.to_owned()} data-testid="cut">{ "✂" }</span> }
+/// Renders the scissors icon of a node that is partitioned from a control node, or nothing if there is no label.
+pub(super) fn cut_mark(partition_label: Option<&str>) -> Html {
+    let Some(label) = partition_label else { return html! {} };
+    html! { <span class="cut-mark" role="img" aria-label={label.to_owned()} title={label.to_owned()} data-testid="cut">{ "✂" }</span> }
 }
 
-/// Opens the inspector on a part of the stage. A key press moves the focus there, and Escape moves it back.
+/// Returns a click handler that opens the inspector on `subject`. Keyboard activation also moves the focus there, and Escape moves it back.
 pub(super) fn inspect(emit: &Callback<Command>, subject: Selected) -> Callback<MouseEvent> {
     emit.reform(move |event: MouseEvent| {
-        // A click that no pointer made.
+        // A click count of 0 means that the click did not come from a pointer.
         if event.detail() == 0 {
             browser::focus_soon("subject".to_owned());
         }

@@ -1,4 +1,4 @@
-//! The picture of a scenario's subject on the stage. Yew makes its box; a [`PicturePainter`] draws into it for every animation frame.
+//! The topic-specific picture of a scenario, shown on the stage. Yew renders the container, and a [`PicturePainter`] draws into it on every animation frame.
 
 use super::roving_focus;
 use crate::browser;
@@ -14,17 +14,18 @@ use web_sys::{Document, Element as Dom, Event};
 use yew::{FocusEvent, Html, KeyboardEvent, MouseEvent, html};
 
 const STYLESHEET: &str = include_str!("picture/style.css");
-/// The largest room that a picture is laid out for; in more it is magnified, as it is for the last row of a lecture hall.
+/// Maximum width and height at which a picture is laid out. In a larger container it is magnified.
 const SIZE_MAX: [f64; 2] = [1_400.0, 560.0];
+/// The counterpart of `SIZE_MAX` in presentation mode, which magnifies more for the back of a lecture hall.
 const PRESENTED_SIZE_MAX: [f64; 2] = [940.0, 380.0];
-/// While time passes, the description is written this often, in milliseconds.
+/// Interval between updates of the screen reader description during playback, in milliseconds.
 const DESCRIPTION_INTERVAL_MS: f64 = 1_000.0;
 
-/// The box of the picture.
+/// Renders the container of the picture.
 pub fn picture(scene: &Scene) -> Html {
-    let clicked = scene.emit.clone();
-    let pressed = scene.emit.clone();
-    let onclick = move |event: MouseEvent| command(&event).into_iter().for_each(|command| clicked.emit(command));
+    let emit_click = scene.emit.clone();
+    let emit_key = scene.emit.clone();
+    let onclick = move |event: MouseEvent| command(&event).into_iter().for_each(|command| emit_click.emit(command));
     let onkeydown =
         move |event: KeyboardEvent| match command(&event).filter(|_| ["Enter", " "].contains(&&*event.key())) {
             Some(command) => {
@@ -33,7 +34,7 @@ pub fn picture(scene: &Scene) -> Html {
                 if matches!(command, Command::Select(_)) {
                     browser::focus_soon("subject".to_owned());
                 }
-                pressed.emit(command);
+                emit_key.emit(command);
             }
             None => roving_focus::keys(event),
         };
@@ -47,17 +48,17 @@ pub fn picture(scene: &Scene) -> Html {
     }
 }
 
-/// What the part of the picture that an event happened in asks for.
+/// Returns the command bound to the picture element that received `event`.
 fn command(event: &Event) -> Option<Command> {
-    let touched = event.target()?.dyn_into::<Dom>().ok()?.closest("[data-touch]").ok()??;
-    Some(match ClickAction::parse(&touched.get_attribute("data-touch")?)? {
+    let target = event.target()?.dyn_into::<Dom>().ok()?.closest("[data-touch]").ok()??;
+    Some(match ClickAction::parse(&target.get_attribute("data-touch")?)? {
         ClickAction::Seek(at) => Command::Seek(at),
-        touch => Command::Select(selected(touch)?),
+        action => Command::Select(selected(action)?),
     })
 }
 
-fn selected(touch: ClickAction) -> Option<Selected> {
-    Some(match touch {
+fn selected(action: ClickAction) -> Option<Selected> {
+    Some(match action {
         ClickAction::Worker(id) => Selected::Worker(id),
         ClickAction::Replica(id) => Selected::Replica(id),
         ClickAction::Task(id) => Selected::Task(id),
@@ -66,10 +67,10 @@ fn selected(touch: ClickAction) -> Option<Selected> {
     })
 }
 
-/// Draws the picture into its box.
+/// The painter that draws the picture into its container.
 #[derive(Default)]
 pub struct PicturePainter {
-    /// The `svg` element, and its content.
+    /// The `svg` element that holds `content`.
     drawing: Option<Dom>,
     content: Vec<Mirrored>,
     size: [f64; 2],
@@ -77,8 +78,8 @@ pub struct PicturePainter {
 }
 
 impl PicturePainter {
-    /// Draws a frame. The box is measured only when it `may_differ`: that makes the browser lay the page out.
-    pub fn paint(&mut self, document: &Document, frame: &Frame, ui: &Ui, may_differ: bool) {
+    /// Draws `frame`. The container is measured only if it is new or `may_have_resized` is set, because measuring forces a browser layout.
+    pub fn paint(&mut self, document: &Document, frame: &Frame, ui: &Ui, may_have_resized: bool) {
         let Some((drawing, picture)) = document.get_element_by_id("drawing").zip(Picture::of_kind(frame.picture_kind))
         else {
             return;
@@ -87,40 +88,39 @@ impl PicturePainter {
         if is_new {
             self.content.clear();
         }
-        if is_new || may_differ {
-            let shape = drawing.get_bounding_client_rect();
+        if is_new || may_have_resized {
+            let bounds = drawing.get_bounding_client_rect();
             let [width, height] = if ui.presentation.is_some() { PRESENTED_SIZE_MAX } else { SIZE_MAX };
-            let zoom = (shape.width() / width).min(shape.height() / height).max(1.0);
-            self.size = [shape.width() / zoom, shape.height() / zoom];
+            let zoom = (bounds.width() / width).min(bounds.height() / height).max(1.0);
+            self.size = [bounds.width() / zoom, bounds.height() / zoom];
         }
         let canvas = Canvas::new(frame, ui.lang, self.size);
-        let mut pen = SvgBuilder::painting(Colour::variable);
+        let mut svg = SvgBuilder::painting(Colour::variable);
         let picture = picture.main_only_if(ui.embed.is_some_and(|embed| embed.main_only));
-        let height = (picture.draw)(&mut pen, &canvas).max(canvas.area.height);
+        let height = (picture.draw)(&mut svg, &canvas).max(canvas.area.height);
         let view_box = format!("0 0 {} {}", number(canvas.area.width), number(height));
         if drawing.get_attribute("viewBox").as_ref() != Some(&view_box) {
             let _ = drawing.set_attribute("viewBox", &view_box);
         }
-        let mut elements = pen.take();
+        let mut elements = svg.take();
         annotate(&mut elements, ui.selected, &mut true);
         self.content = mirror(document, &drawing, std::mem::take(&mut self.content), elements);
         if !frame.playing || browser::now_ms() - self.described_ms > DESCRIPTION_INTERVAL_MS {
             self.described_ms = browser::now_ms();
             let text = (picture.describe)(frame, ui.lang).join(" ");
             let stale =
-                document.get_element_by_id("description").filter(|it| it.text_content().as_ref() != Some(&text));
+                document.get_element_by_id("description").filter(|element| element.text_content().as_ref() != Some(&text));
             stale.inspect(|description| description.set_text_content(Some(&text)));
         }
     }
 }
 
-/// Makes buttons of what can be touched, the first of them the stop of the tab key. Other text is hidden from screen readers,
-/// which have the description.
+/// Gives clickable elements the button role and makes the first one the tab stop. Other text is hidden from screen readers, which get the description instead.
 fn annotate(elements: &mut [Element], chosen: Selected, is_first: &mut bool) {
     for element in elements {
-        let touch = element.attribute("data-touch").and_then(ClickAction::parse);
+        let action = element.attribute("data-touch").and_then(ClickAction::parse);
         let mut add = |name, value: &str| element.attributes.push((name, value.to_owned()));
-        let Some(touch) = touch else {
+        let Some(action) = action else {
             if element.name == "text" {
                 add("aria-hidden", "true");
             }
@@ -130,19 +130,18 @@ fn annotate(elements: &mut [Element], chosen: Selected, is_first: &mut bool) {
         add("role", "button");
         add("data-member", "");
         add("tabindex", roving_focus::tabindex(std::mem::take(is_first)));
-        if let Some(subject) = selected(touch) {
+        if let Some(subject) = selected(action) {
             add("data-about", &about_attribute(subject).unwrap_or_default());
             add("aria-pressed", if subject == chosen { "true" } else { "false" });
         }
-        let shown = visible_text(&mut element.children);
+        let text = visible_text(&mut element.children);
         if let Some((_, label)) = element.attributes.iter_mut().find(|(name, _)| *name == "aria-label") {
-            *label = format!("{label} {shown}").trim_end().to_owned();
+            *label = format!("{label} {text}").trim_end().to_owned();
         }
     }
 }
 
-/// The texts within a button, which its name has to contain for speech input. Each gets a space that is not drawn, so that they are
-/// read as separate words.
+/// Returns the text inside a button, which its accessible name must contain for speech input. Appends an invisible space to each text element, so that they are read as separate words.
 fn visible_text(elements: &mut [Element]) -> String {
     let read = |element: &mut Element| {
         if element.name == "text" {

@@ -7,22 +7,23 @@ use switchyard::view::MessageView;
 use switchyard::world::World;
 use switchyard_picture::layout::ring;
 
-/// Colours of classes, of terms, and the one of everything else.
+/// Number of task class colours.
 const CLASSES: usize = 8;
-/// Term 0, and six in turn.
+/// Number of term colours: one for term 0, and six that later terms cycle through.
 const TERMS: usize = 7;
-const TINTS: usize = CLASSES + TERMS + 1;
+/// Size of the palette: the class colours, the term colours and one default colour.
+/*>>COLOUR_COUNT*/ const TINTS: usize = CLASSES + TERMS + 1;
 
-/// How a message looks.
+/// The appearance of a message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct MessageStyle {
     shape: Shape,
-    /// Its place among the colours.
-    tint: u8,
+    /// Index into the palette of class, term and default colours.
+    /*>>colour_index*/ tint: u8,
     lost: bool,
 }
 
-/// What is asked is filled, what is answered is hollow.
+/// The shape of a message. Requests are filled and replies are hollow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Shape {
     Request,
@@ -35,9 +36,8 @@ enum Shape {
 }
 
 impl MessageStyle {
-    /// How this message looks: shape by its kind, colour by the class of its task, or by the sender's term where control
-    /// nodes talk to each other.
-    pub(super) fn of(message: &MessageView, world: &World) -> Self {
+    /// Returns the style of `message`. The shape depends on its kind. The colour depends on its task's class or, between control nodes, on the sender's term.
+    /*>>from_message*/ pub(super) fn of(message: &MessageView, world: &World) -> Self {
         let shape = match message.what {
             MessageKind::Submit
             | MessageKind::Order
@@ -62,7 +62,7 @@ impl MessageStyle {
                 Purpose::Acknowledge | Purpose::StateReply | Purpose::ReadReply => Shape::Ack,
             },
         };
-        let tint = match (message.from, message.to, message.task) {
+        let colour_index = match (message.from, message.to, message.task) {
             (Site::Control(from), Site::Control(_), _) => match world.period_ordinal(from) {
                 0 => CLASSES,
                 term => CLASSES + 1 + ((term - 1) % (TERMS as u64 - 1)) as usize,
@@ -70,10 +70,10 @@ impl MessageStyle {
             (_, _, Some((_, class))) => class.index() % CLASSES,
             _ => CLASSES + TERMS,
         };
-        Self { shape, tint: tint as u8, lost: message.lost }
+        Self { shape, tint: colour_index as u8, lost: message.lost }
     }
 
-    /// The classes of the style sheet.
+    /// Returns the CSS classes for this style.
     pub(super) fn class(self) -> String {
         let shape = match self.shape {
             Shape::Request => "request",
@@ -84,30 +84,30 @@ impl MessageStyle {
             Shape::Ack => "reply small",
             Shape::Heartbeat => "heartbeat",
         };
-        let fate = if self.lost { " lost" } else { "" };
+        let lost_class = if self.lost { " lost" } else { "" };
         match usize::from(self.tint) {
-            class @ 0..CLASSES => format!("{shape}{fate} c-{class}"),
+            class @ 0..CLASSES => format!("{shape}{lost_class} c-{class}"),
             term @ CLASSES.. if term < CLASSES + TERMS => {
-                format!("{shape}{fate} of-term {}", ring::term_class((term - CLASSES) as u64))
+                format!("{shape}{lost_class} of-term {}", ring::term_class((term - CLASSES) as u64))
             }
-            _ => format!("{shape}{fate}"),
+            _ => format!("{shape}{lost_class}"),
         }
     }
 
-    /// Its place among [`Style::all`].
+    /// Returns the position of this style in [`Self::all`].
     pub(super) fn index(self) -> usize {
         (self.shape as usize * TINTS + usize::from(self.tint)) * 2 + usize::from(self.lost)
     }
 
-    /// All, by their numbers.
+    /// Returns all styles in index order.
     pub(super) fn all() -> impl Iterator<Item = Self> {
         let shapes =
             [Shape::Request, Shape::Vote, Shape::Append, Shape::Reply, Shape::VoteReply, Shape::Ack, Shape::Heartbeat];
-        let tints = shapes.into_iter().flat_map(|shape| (0..TINTS as u8).map(move |tint| (shape, tint)));
-        tints.flat_map(|(shape, tint)| [false, true].map(|lost| Self { shape, tint, lost }))
+        let combinations = shapes.into_iter().flat_map(|shape| (0..TINTS as u8).map(move |colour_index| (shape, colour_index)));
+        combinations.flat_map(|(shape, colour_index)| [false, true].map(|lost| Self { shape, tint: colour_index, lost }))
     }
 
-    /// Among thousands: radius, colour, 1 for filled and 0 for hollow, opacity.
+    /// Returns the style for bulk drawing on a canvas: radius, colour, whether the disc is filled, and opacity.
     pub(super) fn swarm_style(self, colours: &Colours) -> (f64, &str, bool, f64) {
         let radius = match self.shape {
             Shape::Heartbeat => 1.6,
@@ -129,8 +129,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_look_has_its_own_number() {
+    fn style_indices_match_iteration_order() {
         assert!(MessageStyle::all().count() > 100);
-        assert!(MessageStyle::all().enumerate().all(|(number, look)| look.index() == number));
+        assert!(MessageStyle::all().enumerate().all(|(number, style)| style.index() == number));
     }
 }

@@ -1,9 +1,6 @@
 //! The map of workers, for clusters too large for cards: a tile for each, grouped by region.
 //!
-//! Up to some hundreds a tile shows its worker's processors and queue; beyond, it is a spot of heat. The map is painted on
-//! a canvas when the moment is another, and only those tiles that look different. It can be made larger by buttons, by a
-//! pinch and by the wheel, and is moved by scrolling. It is one stop of the tab key: arrows go from tile to tile. Where the
-//! tiles stand is written on [`Tiles`](crate::state::tiles::Tiles), for the painter of what moves above them.
+//! Up to `TILES_MAX` workers, a tile shows processor load and queue length; above that, only a heat map colour. On a new frame, only the tiles that changed are repainted on the canvas. The map is zoomed with buttons, a pinch or the wheel, and panned by scrolling. It is a single tab stop, with arrow keys moving between tiles. Tile positions are published in [`Tiles`](crate::state::tiles::Tiles) for the painter that draws messages above them.
 
 use super::batch::{self, DrawBatch};
 use crate::browser::{self, ResizeWatcher};
@@ -19,34 +16,36 @@ use wasm_bindgen::JsValue;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement};
 use yew::{Component, Context, Html, KeyboardEvent, NodeRef, PointerEvent, WheelEvent, html};
 
-/// More than this are a map of heat.
+/// Maximum number of tiles with queue bars. Larger clusters are drawn as a plain heat map.
 pub const TILES_MAX: usize = 500;
-/// How much larger the map can be made than it fits.
+/// Maximum zoom factor, relative to the size at which the whole map fits.
 const ZOOM_MAX: f64 = 8.0;
-/// So many that wait fill a tile's bar.
+/// Queue length at which a tile's bar is full.
 const FULL_QUEUE: usize = 6;
-/// One press of a button.
+/// Zoom factor per button press.
 const ZOOM_STEP: f64 = 1.5;
+/// Zoom factor per wheel event.
+const WHEEL_ZOOM_STEP: f64 = 1.15;
 
-/// What the map is told.
+/// A message to the [`TileMap`] component.
 pub enum Msg {
-    /// There is another size of it.
+    /// The map's container was resized.
     Resized,
-    /// The pointer is at this place of the canvas.
+    /// The pointer moved to the given x and y on the canvas.
     Point(f64, f64),
-    /// Another part of it is in sight.
+    /// The map was scrolled.
     Scrolled,
-    /// A finger came down, moved or went: its number and where it is.
+    /// A touch began, moved or ended. Holds the pointer ID and its position, which is `None` at the end.
     Finger(i32, Option<(f64, f64)>),
-    /// The pointer or the keyboard is gone.
+    /// The pointer or the keyboard focus left the map.
     Leave,
-    /// An arrow was pressed: columns and rows.
-    Go(i64, i64),
-    /// The map is made so many times as large; nothing for as it fits.
+    /// An arrow key was pressed. Holds the offset in columns and rows.
+    /*>>MoveFocus*/ Go(i64, i64),
+    /// A zoom by the given factor, or `None` to fit the map to its container.
     Zoom(Option<f64>),
 }
 
-/// What a plan is made for: the size of the map, and who stands where.
+/// The inputs of the layout: the map's size and each worker's region.
 #[derive(Default, PartialEq)]
 struct LayoutKey {
     width: f64,
@@ -54,41 +53,49 @@ struct LayoutKey {
     workers: Vec<(NodeId, RegionId)>,
 }
 
-/// How a tile looks.
+/// The appearance of a tile.
 #[derive(Clone, Copy, PartialEq)]
 struct TileStyle {
     heat: Heat,
-    /// Those that wait, as far as the bar shows them.
+    /// Queue length, capped at `FULL_QUEUE`.
     waiting: u8,
 }
 
 impl TileStyle {
-    fn of(worker: &WorkerView) -> Self {
+    /*>>from_worker*/ fn of(worker: &WorkerView) -> Self {
         Self { heat: Heat::of(worker), waiting: worker.queue.length.min(FULL_QUEUE) as u8 }
     }
 }
 
-/// The map.
+/// The worker map component.
 pub struct TileMap {
-    frame: NodeRef,
+    /*>>container*/ frame: NodeRef,
     canvas: NodeRef,
     resize_watcher: Option<ResizeWatcher>,
-    /// The box that it has to fit.
+    /// Width and height of the container, in pixels.
     available_size: (f64, f64),
     zoom: f64,
-    /// What lies beyond the upper left corner, as it was told last: asking would make the browser lay out.
+    /// Scroll offset from the last scroll event, cached because reading it forces a browser layout.
     scroll: (i32, i32),
     layout: MapLayout,
-    /// What the plan was made for.
+    /// The inputs from which `layout` was computed.
     layout_key: LayoutKey,
     colours: Option<(Theme, Lang, Colours)>,
-    /// How each tile was painted last, and whether some had frames.
+    /// The style in which each tile was last painted.
     painted: Vec<TileStyle>,
-    framed: bool,
+    /// Whether the last paint outlined any tiles as differing from the compared branch.
+    /*>>has_outlines*/ framed: bool,
     batch: DrawBatch,
     target: Option<NodeId>,
-    /// Fingers that are down, and how far apart two of them were last.
-    fingers: Vec<(i32, f64, f64)>,
+    /// The active touches.
+    fingers: Vec<Finger>,
+}
+
+/// An active touch, with its position in the window.
+struct Finger {
+    id: i32,
+    x: f64,
+    y: f64,
 }
 
 impl Component for TileMap {
@@ -118,8 +125,8 @@ impl Component for TileMap {
         match msg {
             Msg::Resized => return self.measure(),
             Msg::Scrolled => {
-                let scrolled = self.frame.cast::<Element>();
-                self.scroll = scrolled.map_or((0, 0), |frame| (frame.scroll_left(), frame.scroll_top()));
+                let container = self.frame.cast::<Element>();
+                self.scroll = container.map_or((0, 0), |container| (container.scroll_left(), container.scroll_top()));
                 self.publish_layout(cx);
                 return false;
             }
@@ -127,17 +134,17 @@ impl Component for TileMap {
                 let found = self.layout.at(x, y);
                 return std::mem::replace(&mut self.target, found) != found;
             }
-            Msg::Finger(id, place) => return self.pinch(id, place),
+            Msg::Finger(id, position) => return self.pinch(id, position),
             Msg::Leave => return self.target.take().is_some(),
             Msg::Go(columns, rows) => {
-                let here = self.target.or(match cx.props().ui.selected {
+                let current = self.target.or(match cx.props().ui.selected {
                     Selected::Worker(id) => Some(id),
                     _ => None,
                 });
-                self.target = self.layout.neighbour(here, columns, rows);
+                self.target = self.layout.neighbour(current, columns, rows);
             }
-            Msg::Zoom(by) => {
-                self.zoom = by.map_or(1.0, |by| (self.zoom * by).clamp(1.0, ZOOM_MAX));
+            Msg::Zoom(factor) => {
+                self.zoom = factor.map_or(1.0, |factor| (self.zoom * factor).clamp(1.0, ZOOM_MAX));
                 return true;
             }
         }
@@ -161,11 +168,11 @@ impl Component for TileMap {
             Selected::Worker(id) => Some(id),
             _ => None,
         };
-        let place = |event: &PointerEvent| (f64::from(event.offset_x()), f64::from(event.offset_y()));
-        let aimed = self.target;
+        let position = |event: &PointerEvent| (f64::from(event.offset_x()), f64::from(event.offset_y()));
+        let target = self.target;
         let emit = scene.emit.clone();
         let onclick = move |_| {
-            if let Some(id) = aimed {
+            if let Some(id) = target {
                 emit.emit(Command::Select(Selected::Worker(id)));
             }
         };
@@ -182,7 +189,7 @@ impl Component for TileMap {
                     let at = (f64::from(event.client_x()), f64::from(event.client_y()));
                     link.send_message(Msg::Finger(event.pointer_id(), Some(at)));
                 } else {
-                    let (x, y) = place(&event);
+                    let (x, y) = position(&event);
                     link.send_message(Msg::Point(x, y));
                 }
             }
@@ -190,29 +197,29 @@ impl Component for TileMap {
         let onwheel = {
             let link = link.clone();
             move |event: WheelEvent| {
-                // A pinch on a pad arrives as a wheel with the control key.
+                // A trackpad pinch arrives as a wheel event with the control key set.
                 if event.ctrl_key() {
                     event.prevent_default();
-                    link.send_message(Msg::Zoom(Some(if event.delta_y() < 0.0 { 1.15 } else { 1.0 / 1.15 })));
+                    link.send_message(Msg::Zoom(Some(if event.delta_y() < 0.0 { WHEEL_ZOOM_STEP } else { 1.0 / WHEEL_ZOOM_STEP })));
                 }
             }
         };
-        let button = |sign: &'static str, by: Option<f64>, text: Text, id: &'static str| {
+        let button = |symbol: &'static str, factor: Option<f64>, text: Text, id: &'static str| {
             html! {
                 <button class="plain boxed" data-testid={id} title={scene.translate(text)} aria-label={scene.translate(text)}
-                    onclick={link.callback(move |_| Msg::Zoom(by))}>{ sign }</button>
+                    onclick={link.callback(move |_| Msg::Zoom(factor))}>{ symbol }</button>
             }
         };
         html! {
             <div class="map" data-site="grid" data-testid="field" data-count={count.to_string()}>
                 <div class="map-frame" id={scene.frame.side.id("field")} ref={self.frame.clone()} tabindex="0" role="application" data-testid="field-map"
-                    data-aim={aimed.map(|id| id.0.to_string())} aria-label={scene.fill(Text::FieldLabel, &[&count.to_string()])} aria-describedby={scene.frame.side.id("field-said")}
+                    data-aim={target.map(|id| id.0.to_string())} aria-label={scene.fill(Text::FieldLabel, &[&count.to_string()])} aria-describedby={scene.frame.side.id("field-said")}
                     onscroll={link.callback(|_| Msg::Scrolled)} onkeydown={self.keys(cx)} onblur={link.callback(|_| Msg::Leave)} {onwheel}>
                     <canvas ref={self.canvas.clone()} aria-hidden="true" ~style={format!("width:{width}px;height:{height}px")}
                         {onpointermove} onpointerdown={finger(true)} onpointerup={finger(false)} onpointercancel={finger(false)}
                         onpointerleave={link.callback(|_| Msg::Leave)} {onclick} />
                     { self.tile_outline(chosen, "map-chosen") }
-                    { self.tile_outline(aimed, "map-aim") }
+                    { self.tile_outline(target, "map-aim") }
                 </div>
                 <div class="map-foot">
                     <p id={scene.frame.side.id("field-said")} role="status" data-testid="field-said">{ self.status_text(scene, count) }</p>
@@ -238,36 +245,36 @@ impl Component for TileMap {
 
 impl TileMap {
     fn measure(&mut self) -> bool {
-        let Some(frame) = self.frame.cast::<Element>() else { return false };
-        let shape = frame.get_bounding_client_rect();
-        let room = ((shape.width() - 2.0).floor().max(0.0), (shape.height() - 2.0).floor().max(0.0));
-        std::mem::replace(&mut self.available_size, room) != room
+        let Some(container) = self.frame.cast::<Element>() else { return false };
+        let bounds = container.get_bounding_client_rect();
+        let size = ((bounds.width() - 2.0).floor().max(0.0), (bounds.height() - 2.0).floor().max(0.0));
+        std::mem::replace(&mut self.available_size, size) != size
     }
 
-    /// Two fingers that go apart make the map larger.
-    fn pinch(&mut self, id: i32, place: Option<(f64, f64)>) -> bool {
-        let apart = |fingers: &[(i32, f64, f64)]| match fingers {
-            [a, b, ..] => Some(((a.1 - b.1).powi(2) + (a.2 - b.2).powi(2)).sqrt().max(1.0)),
+    /// Updates touch `id` and zooms by the change in distance between the first two touches. Returns whether that distance changed.
+    fn pinch(&mut self, id: i32, position: Option<(f64, f64)>) -> bool {
+        let distance = |fingers: &[Finger]| match fingers {
+            [a, b, ..] => Some(((a.x - b.x).powi(2) + (a.y - b.y).powi(2)).sqrt().max(1.0)),
             _ => None,
         };
-        let before = apart(&self.fingers);
-        match (self.fingers.iter().position(|finger| finger.0 == id), place) {
-            (Some(known), Some((x, y))) => self.fingers[known] = (id, x, y),
-            (Some(known), None) => drop(self.fingers.remove(known)),
-            (None, Some((x, y))) => self.fingers.push((id, x, y)),
+        let before = distance(&self.fingers);
+        match (self.fingers.iter().position(|finger| finger.id == id), position) {
+            (Some(index), Some((x, y))) => self.fingers[index] = Finger { id, x, y },
+            (Some(index), None) => drop(self.fingers.remove(index)),
+            (None, Some((x, y))) => self.fingers.push(Finger { id, x, y }),
             (None, None) => {}
         }
-        let (Some(before), Some(after)) = (before, apart(&self.fingers)) else { return false };
+        let (Some(before), Some(after)) = (before, distance(&self.fingers)) else { return false };
         self.zoom = (self.zoom * after / before).clamp(1.0, ZOOM_MAX);
         before != after
     }
 
-    fn keys(&self, cx: &Context<Self>) -> impl Fn(KeyboardEvent) + 'static {
+    /*>>key_handler*/ fn keys(&self, cx: &Context<Self>) -> impl Fn(KeyboardEvent) + 'static {
         let link = cx.link().clone();
         let emit = cx.props().emit.clone();
-        let aim = self.target;
+        let target = self.target;
         move |event: KeyboardEvent| {
-            match (event.key().as_str(), aim) {
+            match (event.key().as_str(), target) {
                 ("ArrowLeft", _) => link.send_message(Msg::Go(-1, 0)),
                 ("ArrowRight", _) => link.send_message(Msg::Go(1, 0)),
                 ("ArrowUp", _) => link.send_message(Msg::Go(0, -1)),
@@ -279,10 +286,10 @@ impl TileMap {
         }
     }
 
-    /// What is pointed at, or how all are.
+    /// Describes the hovered or focused worker, or else summarises all workers.
     fn status_text(&self, scene: &Scene, count: usize) -> String {
         let view = &scene.frame.view;
-        let tell = |worker: &WorkerView| {
+        let describe = |worker: &WorkerView| {
             let health = if worker.health == Health::Crashed { Text::Crashed } else { Text::Up };
             let [running, waiting] = [worker.running.len(), worker.queue.length].map(|count| count.to_string());
             format!(
@@ -292,7 +299,7 @@ impl TileMap {
             )
         };
         if let Some(worker) = self.target.and_then(|id| scene.frame.worker(id)) {
-            return tell(worker);
+            return describe(worker);
         }
         let down = view.workers.iter().filter(|worker| worker.health == Health::Crashed).count();
         let busy = view.workers.iter().filter(|worker| !worker.running.is_empty()).count();
@@ -306,80 +313,80 @@ impl TileMap {
         let width = self.available_size.0 * self.zoom;
         let height = self.available_size.1 * self.zoom;
         let workers = shown.iter().map(|worker| (worker.id, worker.region)).collect();
-        let planned = LayoutKey { width, height, workers };
-        let anew = self.layout_key != planned;
-        if anew {
+        let layout_key = LayoutKey { width, height, workers };
+        let is_new_layout = self.layout_key != layout_key;
+        if is_new_layout {
             let regions = shown.iter().map(|worker| (worker.id, worker.region, worker.region_name.as_str()));
             self.layout = MapLayout::of(regions, width, height);
-            self.layout_key = planned;
+            self.layout_key = layout_key;
         }
         self.publish_layout(cx);
         let Some(canvas) = self.canvas.cast::<HtmlCanvasElement>() else { return };
-        let Some((pen, wiped)) = batch::prepare_context(&canvas, width, height) else { return };
-        let dressed =
+        let Some((context, was_cleared)) = batch::prepare_context(&canvas, width, height) else { return };
+        let are_colours_current =
             self.colours.as_ref().is_some_and(|colours| (colours.0, colours.1) == (scene.ui.theme, scene.ui.lang));
-        if !dressed {
+        if !are_colours_current {
             self.colours = Some((scene.ui.theme, scene.ui.lang, Colours::read()));
         }
         let Some((_, _, colours)) = &self.colours else { return };
-        let faces: Vec<_> = shown.iter().map(|worker| TileStyle::of(worker)).collect();
+        let tile_styles: Vec<_> = shown.iter().map(|worker| TileStyle::of(worker)).collect();
         let differing = &scene.frame.contrast.workers;
-        // Frames reach beyond their tiles.
-        let framed = std::mem::replace(&mut self.framed, !differing.is_empty()) || self.framed;
-        let all = framed || anew || wiped || !dressed || self.painted.len() != faces.len();
-        if all {
-            pen.clear_rect(0.0, 0.0, width, height);
-            self.names(&pen, colours);
+        // Outlines extend beyond their tiles, so drawing or removing them needs a full repaint.
+        let has_outlines = std::mem::replace(&mut self.framed, !differing.is_empty()) || self.framed;
+        let repaints_all = has_outlines || is_new_layout || was_cleared || !are_colours_current || self.painted.len() != tile_styles.len();
+        if repaints_all {
+            context.clear_rect(0.0, 0.0, width, height);
+            self.names(&context, colours);
         }
-        let fine = faces.len() <= TILES_MAX;
-        for (place, (face, tile)) in faces.iter().zip(&self.layout.tiles).enumerate() {
-            if !all && self.painted[place] == *face {
+        let shows_queues = tile_styles.len() <= TILES_MAX;
+        for (index, (style, tile)) in tile_styles.iter().zip(&self.layout.tiles).enumerate() {
+            if !repaints_all && self.painted[index] == *style {
                 continue;
             }
             let side = tile.side();
             let [x, y, side_px] = [tile.x, tile.y, side].map(|length| length as f32);
-            if !all {
+            if !repaints_all {
                 self.batch.add(WIPE, [x, y, side_px, side_px]);
             }
-            self.batch.add(HEAT + face.heat as usize, [x, y, side_px, side_px]);
-            if fine && face.waiting > 0 {
-                // A bar at the foot for those that wait.
-                let high = (side * 0.22).max(2.0);
-                let wide = side * f64::from(face.waiting) / FULL_QUEUE as f64;
-                self.batch.add(BAR, [x, (tile.y + side - high) as f32, wide as f32, high as f32]);
+            self.batch.add(HEAT + style.heat as usize, [x, y, side_px, side_px]);
+            if shows_queues && style.waiting > 0 {
+                // A bar along the bottom shows the queue length.
+                let bar_height = (side * 0.22).max(2.0);
+                let bar_width = side * f64::from(style.waiting) / FULL_QUEUE as f64;
+                self.batch.add(BAR, [x, (tile.y + side - bar_height) as f32, bar_width as f32, bar_height as f32]);
             }
         }
-        self.batch.draw_boxes(&pen, &styles(colours));
-        self.outline_differences(&pen, colours, differing);
-        self.painted = faces;
+        self.batch.draw_boxes(&context, &styles(colours));
+        self.outline_differences(&context, colours, differing);
+        self.painted = tile_styles;
     }
 
-    fn names(&self, pen: &CanvasRenderingContext2d, colours: &Colours) {
-        pen.set_global_alpha(1.0);
-        pen.set_fill_style_str(&colours.soft);
-        pen.set_font(&format!("11px {}", colours.font_family));
+    /*>>paint_region_names*/ fn names(&self, context: &CanvasRenderingContext2d, colours: &Colours) {
+        context.set_global_alpha(1.0);
+        context.set_fill_style_str(&colours.soft);
+        context.set_font(&format!("11px {}", colours.font_family));
         for (name, x, y) in &self.layout.names {
-            // A name that the canvas does not draw is told by the tiles.
-            let _ = pen.fill_text(name, *x, *y);
+            // If drawing a name fails, the grouping of tiles still shows the region.
+            let _ = context.fill_text(name, *x, *y);
         }
     }
 
-    /// A frame around each tile that is not the same in the branch that is compared.
-    fn outline_differences(&self, pen: &CanvasRenderingContext2d, colours: &Colours, workers: &[NodeId]) {
+    /// Outlines the tiles of `workers`, whose state differs in the compared branch.
+    fn outline_differences(&self, context: &CanvasRenderingContext2d, colours: &Colours, workers: &[NodeId]) {
         if workers.is_empty() {
             return;
         }
-        pen.begin_path();
+        context.begin_path();
         for tile in workers.iter().filter_map(|id| self.layout.tile(*id)) {
-            pen.rect(tile.x - 0.5, tile.y - 0.5, tile.side() + 1.0, tile.side() + 1.0);
+            context.rect(tile.x - 0.5, tile.y - 0.5, tile.side() + 1.0, tile.side() + 1.0);
         }
-        pen.set_global_alpha(1.0);
-        pen.set_stroke_style_str(&colours.text);
-        pen.set_line_width(1.5);
-        pen.stroke();
+        context.set_global_alpha(1.0);
+        context.set_stroke_style_str(&colours.text);
+        context.set_line_width(1.5);
+        context.stroke();
     }
 
-    /// Tells the painter where the tiles stand.
+    /// Publishes the tile positions for the message painter.
     fn publish_layout(&self, cx: &Context<Self>) {
         let scene = cx.props();
         let centres = self.layout.tiles.iter().map(|tile| {
@@ -389,7 +396,7 @@ impl TileMap {
         scene.tiles.set_layout(scene.frame.side, centres, self.available_size, self.scroll);
     }
 
-    /// A frame around the tile of a worker.
+    /// Renders an outline around a worker's tile.
     fn tile_outline(&self, id: Option<NodeId>, class: &'static str) -> Html {
         let Some(tile) = id.and_then(|id| self.layout.tile(id)) else { return html! {} };
         let side = tile.side() + 2.0;
@@ -398,20 +405,22 @@ impl TileMap {
     }
 }
 
-/// Places in the list of looks.
-const WIPE: usize = 0;
-const HEAT: usize = 1;
-const BAR: usize = HEAT + Heat::ALL.len();
+/// Index in `styles` of the style that erases a tile.
+/*>>ERASE_STYLE*/ const WIPE: usize = 0;
+/// Index in `styles` of the first heat level.
+/*>>FIRST_HEAT_STYLE*/ const HEAT: usize = 1;
+/// Index in `styles` of the queue bar.
+/*>>QUEUE_BAR_STYLE*/ const BAR: usize = HEAT + Heat::ALL.len();
 
-/// How rectangles look, as `static/scripts/painter.js` wants it.
+/// Returns the rectangle styles as the colour and opacity pairs that `static/scripts/painter.js` expects.
 fn styles(colours: &Colours) -> Array {
-    let wipe = [("", 1.0)].into_iter();
+    let erase = [("", 1.0)].into_iter();
     let all =
-        wipe.chain(Heat::ALL.iter().map(|heat| heat_style(*heat, colours))).chain([(colours.text.as_str(), 0.75)]);
+        erase.chain(Heat::ALL.iter().map(|heat| heat_style(*heat, colours))).chain([(colours.text.as_str(), 0.75)]);
     all.map(|(colour, opacity)| Array::of2(&JsValue::from_str(colour), &JsValue::from_f64(opacity))).collect()
 }
 
-/// What the shades of the map mean.
+/// Renders the legend entries for the heat levels.
 pub fn legend(scene: &Scene) -> Html {
     let shades = [
         (Heat::Idle, Text::Idle),
@@ -426,7 +435,7 @@ pub fn legend(scene: &Scene) -> Html {
     html! { <>{ for shades.into_iter().map(item) }</> }
 }
 
-/// Its colour and opacity.
+/// Returns the colour and opacity of a heat level.
 fn heat_style(heat: Heat, colours: &Colours) -> (&str, f64) {
     match heat {
         Heat::Down => (&colours.bad, 0.85),

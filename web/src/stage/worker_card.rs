@@ -1,7 +1,6 @@
-//! A worker as a card: how it is, what it runs, who waits, and how much of it is used.
+//! The card that shows a worker's health, running and queued tasks, and resource usage.
 //!
-//! The card is a function of a [`WorkerModel`], which keeps only what can be seen, in steps that can be told apart: most moments
-//! of a run give the same face again, and then nothing is drawn.
+//! The card renders a [`WorkerModel`], which holds only visible data, rounded to distinguishable steps. Most frames therefore produce an unchanged model and skip rendering.
 
 use super::parts::{cut_mark, inspect};
 use super::roving_focus;
@@ -19,20 +18,20 @@ pub(super) struct Props {
     pub lang: Lang,
     pub chosen: bool,
     pub is_tab_stop: bool,
-    /// True when it is not the same in the branch that is compared.
+    /// Whether this worker's state differs in the compared branch.
     pub differs: bool,
     pub side: StageSide,
     pub emit: Callback<Command>,
 }
 
-/// The card.
+/// Renders a worker's card.
 #[component]
 pub(super) fn WorkerCard(props: &Props) -> Html {
     let Props { model, lang, chosen, is_tab_stop, differs, side, emit } = props;
     let (condition, condition_text) = model.health_label();
-    let look = |subject| emit.reform(move |_: MouseEvent| Command::Select(subject));
+    let select = |subject| emit.reform(move |_: MouseEvent| Command::Select(subject));
     let subject = Selected::Worker(model.id);
-    let hold = roving_focus::on_focus(emit, subject);
+    let on_focus = roving_focus::on_focus(emit, subject);
     let mut label = lang.fill(
         Text::WorkerLabel,
         &[
@@ -53,14 +52,14 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
             ~style={format!("--busy:{}%", model.busy_percent)}>
             <button class="card-name" aria-label={label} aria-pressed={chosen.to_string()}
                 data-testid={format!("worker-{}", model.name)} data-health={condition} id={side.id(&format!("at-worker-{}", model.id.0))} data-member=""
-                tabindex={roving_focus::tabindex(*is_tab_stop)} onfocus={hold} onclick={inspect(emit, subject)}>
+                tabindex={roving_focus::tabindex(*is_tab_stop)} onfocus={on_focus} onclick={inspect(emit, subject)}>
                 { &model.name }
             </button>
             <span class="card-state">{ state }{ cut_mark(model.unreachable_label.as_deref()) }</span>
             <div class={classes!("runs", (model.running_count > 1).then_some("many"))}>
                 { for model.running.iter().map(|chip| html! {
                     <div key={chip.id.0} class={format!("run c-{} age-{}", chip.class, chip.age)} data-testid="run" data-name={chip.name.clone()}
-                        data-about={about_attribute(Selected::Task(chip.id))} onclick={look(Selected::Task(chip.id))}>
+                        data-about={about_attribute(Selected::Task(chip.id))} onclick={select(Selected::Task(chip.id))}>
                         <div class="run-done" data-run={format!("{}:{}", model.id.0, chip.id.0)}></div>
                     </div>
                 }) }
@@ -68,11 +67,11 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
             <div class="slots">
                 { for model.waiting.iter().map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} age-{}", chip.class, chip.age)} data-testid="slot" tabindex="-1"
-                        data-name={chip.name.clone()} data-about={about_attribute(Selected::Task(chip.id))} aria-label={chip.name.clone()} onclick={look(Selected::Task(chip.id))} />
+                        data-name={chip.name.clone()} data-about={about_attribute(Selected::Task(chip.id))} aria-label={chip.name.clone()} onclick={select(Selected::Task(chip.id))} />
                 }) }
                 { for model.blocked.iter().map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} io", chip.class)} data-testid="io" tabindex="-1"
-                        data-name={chip.name.clone()} data-about={about_attribute(Selected::Task(chip.id))} aria-label={format!("{} · {}", chip.name, lang.translate(Text::DoingIo))} onclick={look(Selected::Task(chip.id))} />
+                        data-name={chip.name.clone()} data-about={about_attribute(Selected::Task(chip.id))} aria-label={format!("{} · {}", chip.name, lang.translate(Text::DoingIo))} onclick={select(Selected::Task(chip.id))} />
                 }) }
                 { for (model.waiting.len() + model.blocked.len()..model.slots).map(|_| html! { <span class="chip vacant" /> }) }
                 if model.waiting_count > model.waiting.len() {
@@ -86,11 +85,11 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
                     { for model.containers.iter().map(|container| {
                         let status = lang.translate(status_text(container.status));
                         let title = format!("{}: {status}", container.name);
-                        let look = look(Selected::Container(container.id));
+                        let select_container = select(Selected::Container(container.id));
                         if model.shows_names {
                             return html! {
                                 <button key={container.id.0} class="pod" data-testid="crate" tabindex="-1" data-name={title.clone()}
-                                    data-about={about_attribute(Selected::Container(container.id))} aria-label={title} onclick={look}>
+                                    data-about={about_attribute(Selected::Container(container.id))} aria-label={title} onclick={select_container}>
                                     <span class={format!("crate c-{} {}", container.service, container_class(container.status))}></span>
                                     { &container.name }
                                 </button>
@@ -99,7 +98,7 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
                         html! {
                             <button key={container.id.0} class={format!("crate c-{} {}", container.service, container_class(container.status))}
                                 data-testid="crate" tabindex="-1" data-name={title.clone()} data-about={about_attribute(Selected::Container(container.id))} aria-label={title}
-                                onclick={look} />
+                                onclick={select_container} />
                         }
                     }) }
                     if count > model.containers.len() {
@@ -114,8 +113,8 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
 
 fn meter(name: &'static str, used: Option<u8>) -> Html {
     let Some(used) = used else { return html! {} };
-    let share = numbers::format_decimal(f64::from(used) / 100.0, 2);
+    let fraction = numbers::format_decimal(f64::from(used) / 100.0, 2);
     html! {
-        <div class="meter" title={format!("{name} {used} %")}><div ~style={format!("transform:scaleX({share})")} /></div>
+        <div class="meter" title={format!("{name} {used} %")}><div ~style={format!("transform:scaleX({fraction})")} /></div>
     }
 }

@@ -1,6 +1,6 @@
-//! The rules of the verbs in [`switchyard_picture::actions`]: when each is allowed, and which command it gives.
+//! Maps each action in [`switchyard_picture::actions`] to a command, and decides when the action is available.
 //!
-//! An action that would change nothing is not offered: its rule gives the reason in words instead of a command.
+//! An action that would have no effect is disabled: it yields a localised reason instead of a command.
 
 mod node;
 mod past;
@@ -35,29 +35,29 @@ use switchyard_picture::frame::Frame;
 use switchyard_picture::script::{role_of, scripted_role};
 use switchyard_picture::text::{Lang, Text};
 
-/// What an action's rule sees.
+/// The page state that determines an action's availability and effect.
 pub struct ActionContext<'a> {
-    /// The moment.
+    /// The simulation state being displayed.
     pub frame: &'a Frame,
-    /// What the inspector looks at.
+    /// The item selected in the inspector.
     pub selected: Selected,
-    /// The language of reasons.
+    /// The language in which to explain why an action is unavailable.
     pub lang: Lang,
-    /// What jumps lead to.
+    /// The category of events that the jump actions seek to.
     pub jump_target: EventCategory,
-    /// Whether this is a figure in another page.
+    /// Whether the page is embedded as a figure in another page.
     pub embedded: bool,
     /// Whether an exercise or a prediction is set.
     pub has_exercise: bool,
-    /// Whether the run is presented.
+    /// Whether presentation mode is on.
     pub is_presenting: bool,
-    /// Whether the stage shows a picture, where it can.
+    /// Whether the stage shows the scenario's picture, or `None` if no picture is available.
     pub picture: Option<bool>,
 }
 
 impl<'a> ActionContext<'a> {
-    /// What the page shows.
-    pub fn of(frame: &'a Frame, ui: &Ui) -> Self {
+    /// Creates the context from the displayed frame and the UI state.
+    /*>>new*/ pub fn of(frame: &'a Frame, ui: &Ui) -> Self {
         Self {
             frame,
             selected: ui.selected,
@@ -70,104 +70,104 @@ impl<'a> ActionContext<'a> {
         }
     }
 
-    /// The command that an action gives now.
+    /// Returns the command that `action` triggers in this context.
     ///
     /// # Errors
-    /// Why it would change nothing, in words.
+    /// Returns an error with a localised reason if the action is unavailable or would have no effect.
     pub fn command(&self, action: &Action) -> Result<Command, String> {
         rule(self, action.verb)
     }
 }
 
-/// What a verb does now, or why it cannot.
-fn rule(s: &ActionContext, verb: Verb) -> Result<Command, String> {
+/// Returns the command for `verb`, or the reason why it is unavailable.
+/*>>command_for*/ fn rule(context: &ActionContext, verb: Verb) -> Result<Command, String> {
     match verb {
-        Verb::Start => to_start(s),
-        Verb::StepBack => step_back(s),
-        Verb::Play => Ok(play(s)),
-        Verb::Step => step(s),
-        Verb::End => to_end(s),
-        Verb::JumpBack => jump_back(s),
-        Verb::JumpForward => jump_forward(s),
-        Verb::JumpBefore => jump(s, Direction::Back),
-        Verb::JumpAfter => jump(s, Direction::Forward),
+        Verb::Start => to_start(context),
+        Verb::StepBack => step_back(context),
+        Verb::Play => Ok(play(context)),
+        Verb::Step => step(context),
+        Verb::End => to_end(context),
+        Verb::JumpBack => jump_back(context),
+        Verb::JumpForward => jump_forward(context),
+        Verb::JumpBefore => jump(context, Direction::Back),
+        Verb::JumpAfter => jump(context, Direction::Forward),
         Verb::Stops => Ok(Command::ToggleDialog(Dialog::Breakpoints)),
-        Verb::CueOn => when_presenting(s, PresentRequest::Cue(Direction::Forward)),
-        Verb::CueBack => when_presenting(s, PresentRequest::Cue(Direction::Back)),
-        Verb::Undo => undo(s),
-        Verb::Redo => redo(s),
+        Verb::CueOn => when_presenting(context, PresentRequest::Cue(Direction::Forward)),
+        Verb::CueBack => when_presenting(context, PresentRequest::Cue(Direction::Back)),
+        Verb::Undo => undo(context),
+        Verb::Redo => redo(context),
         Verb::Fork => Ok(Command::Fork),
         Verb::BranchList => Ok(Command::ToggleDialog(Dialog::Branches)),
-        Verb::Compare => compare(s),
-        Verb::Slower => slower(s),
-        Verb::Faster => faster(s),
-        Verb::Crash => on_node(s, Input::Crash),
-        Verb::Restart => on_node(s, Input::Restart),
-        Verb::Freeze => on_node(s, Input::Pause),
-        Verb::Resume => on_node(s, Input::Resume),
-        Verb::Slow => slow(s),
-        Verb::FullSpeed => full_speed(s),
-        Verb::Remove => on_worker(s, Input::RemoveNode),
-        Verb::Drain => on_worker(s, Input::Drain),
-        Verb::Uncordon => on_worker(s, Input::Uncordon),
-        Verb::ScaleUp => scale(s, 1),
-        Verb::ScaleDown => scale(s, -1),
-        Verb::Rollout => roll_out(s),
-        Verb::ServicesDown => allowed_command(s, Input::Down(All::All)),
-        Verb::ServicesUp => allowed_command(s, Input::Up(All::All)),
-        Verb::Isolate => isolate(s),
-        Verb::Impair => impair(s),
-        Verb::TimeOut => on_replica(s, Input::Timeout),
-        Verb::Transfer => on_replica(s, Input::Transfer),
-        Verb::Snapshot => on_replica(s, Input::Snapshot),
-        Verb::FastClock => on_replica(s, |node| Input::Drift { node, rate: 1.25 }),
-        Verb::RightClock => on_replica(s, |node| Input::Drift { node, rate: 1.0 }),
-        Verb::FillDisk => on_replica(s, Input::FillDisk),
-        Verb::FreeDisk => on_replica(s, Input::FreeDisk),
-        Verb::LieDisk => lying_disk(s, UNSYNCED_WRITES),
-        Verb::HonestDisk => lying_disk(s, 0),
-        Verb::CorruptDisk => on_replica(s, |node| Input::CorruptDisk { node, back: 0 }),
-        Verb::CorruptResults => on_worker(s, Input::CorruptResults),
-        Verb::AddLearner => on_replica(s, Input::AddLearner),
-        Verb::Promote => on_replica(s, Input::Promote),
-        Verb::RemoveMember => on_replica(s, Input::RemoveMember),
-        Verb::PromoteJointly => joint_change(s, |voters, node| voters.with(node.id)),
-        Verb::RemoveJointly => joint_change(s, |voters, node| voters.without(node.id)),
-        Verb::ReadStale => on_replica(s, |node| Input::ReadAs { node, way: ReadWay::Stale }),
-        Verb::ReadIndex => on_replica(s, |node| Input::ReadAs { node, way: ReadWay::ReadIndex }),
-        Verb::ReadLease => on_replica(s, |node| Input::ReadAs { node, way: ReadWay::Lease }),
-        Verb::AddControl => add_control(s),
-        Verb::Halves => partition_halves(s),
-        Verb::SplitVote => allowed_command(s, Input::SplitVote(All::All)),
-        Verb::AlignTimers => allowed_command(s, Input::AlignTimers(All::All)),
-        Verb::SpreadTimers => allowed_command(s, Input::SpreadTimers(All::All)),
-        Verb::CrashLeader => crash_leader(s),
-        Verb::Heal => allowed_command(s, Input::Heal(All::All)),
-        Verb::AddWorker => add_worker(s),
-        Verb::Race => race(s),
+        Verb::Compare => compare(context),
+        Verb::Slower => slower(context),
+        Verb::Faster => faster(context),
+        Verb::Crash => on_node(context, Input::Crash),
+        Verb::Restart => on_node(context, Input::Restart),
+        Verb::Freeze => on_node(context, Input::Pause),
+        Verb::Resume => on_node(context, Input::Resume),
+        Verb::Slow => slow(context),
+        Verb::FullSpeed => full_speed(context),
+        Verb::Remove => on_worker(context, Input::RemoveNode),
+        Verb::Drain => on_worker(context, Input::Drain),
+        Verb::Uncordon => on_worker(context, Input::Uncordon),
+        Verb::ScaleUp => scale(context, 1),
+        Verb::ScaleDown => scale(context, -1),
+        Verb::Rollout => roll_out(context),
+        Verb::ServicesDown => allowed_command(context, Input::Down(All::All)),
+        Verb::ServicesUp => allowed_command(context, Input::Up(All::All)),
+        Verb::Isolate => isolate(context),
+        Verb::Impair => impair(context),
+        Verb::TimeOut => on_replica(context, Input::Timeout),
+        Verb::Transfer => on_replica(context, Input::Transfer),
+        Verb::Snapshot => on_replica(context, Input::Snapshot),
+        Verb::FastClock => on_replica(context, |node| Input::Drift { node, rate: 1.25 }),
+        Verb::RightClock => on_replica(context, |node| Input::Drift { node, rate: 1.0 }),
+        Verb::FillDisk => on_replica(context, Input::FillDisk),
+        Verb::FreeDisk => on_replica(context, Input::FreeDisk),
+        Verb::LieDisk => lying_disk(context, UNSYNCED_WRITES),
+        Verb::HonestDisk => lying_disk(context, 0),
+        Verb::CorruptDisk => on_replica(context, |node| Input::CorruptDisk { node, back: 0 }),
+        Verb::CorruptResults => on_worker(context, Input::CorruptResults),
+        Verb::AddLearner => on_replica(context, Input::AddLearner),
+        Verb::Promote => on_replica(context, Input::Promote),
+        Verb::RemoveMember => on_replica(context, Input::RemoveMember),
+        Verb::PromoteJointly => joint_change(context, |voters, node| voters.with(node.id)),
+        Verb::RemoveJointly => joint_change(context, |voters, node| voters.without(node.id)),
+        Verb::ReadStale => on_replica(context, |node| Input::ReadAs { node, way: ReadWay::Stale }),
+        Verb::ReadIndex => on_replica(context, |node| Input::ReadAs { node, way: ReadWay::ReadIndex }),
+        Verb::ReadLease => on_replica(context, |node| Input::ReadAs { node, way: ReadWay::Lease }),
+        Verb::AddControl => add_control(context),
+        Verb::Halves => partition_halves(context),
+        Verb::SplitVote => allowed_command(context, Input::SplitVote(All::All)),
+        Verb::AlignTimers => allowed_command(context, Input::AlignTimers(All::All)),
+        Verb::SpreadTimers => allowed_command(context, Input::SpreadTimers(All::All)),
+        Verb::CrashLeader => crash_leader(context),
+        Verb::Heal => allowed_command(context, Input::Heal(All::All)),
+        Verb::AddWorker => add_worker(context),
+        Verb::Race => race(context),
         Verb::Protocols => Ok(Command::ToggleDialog(Dialog::Protocols)),
-        Verb::RaceTruth => race_exact_predictor(s),
-        Verb::New | Verb::Build if s.embedded || s.is_presenting => refuse(s, Text::BuildNotHere),
-        Verb::Build if s.has_exercise => refuse(s, Text::BuildNotHere),
+        Verb::RaceTruth => race_exact_predictor(context),
+        Verb::New | Verb::Build if context.embedded || context.is_presenting => refuse(context, Text::BuildNotHere),
+        Verb::Build if context.has_exercise => refuse(context, Text::BuildNotHere),
         Verb::New => Ok(Command::ToggleDialog(Dialog::Templates)),
         Verb::Build => Ok(Command::Build(BuildRequest::Open(None))),
-        Verb::Jobs => jobs(s),
-        Verb::Write => write_script(s),
-        Verb::Cluster => cluster(s),
+        Verb::Jobs => jobs(context),
+        Verb::Write => write_script(context),
+        Verb::Cluster => cluster(context),
         Verb::SwitchStage => {
-            s.picture.map_or_else(|| refuse(s, Text::NoPicture), |shown| Ok(Command::ShowPicture(!shown)))
+            context.picture.map_or_else(|| refuse(context, Text::NoPicture), |shown| Ok(Command::ShowPicture(!shown)))
         }
-        Verb::Present => present(s),
-        Verb::Room => when_presenting(s, PresentRequest::ToggleDark),
-        Verb::Blank => when_presenting(s, PresentRequest::Blank),
+        Verb::Present => present(context),
+        Verb::Room => when_presenting(context, PresentRequest::ToggleDark),
+        Verb::Blank => when_presenting(context, PresentRequest::Blank),
         Verb::Edit => Ok(Command::ToggleDialog(Dialog::Editor)),
         Verb::Open => Ok(Command::BrowseFiles),
         Verb::Save => Ok(Command::Saved(SaveCommand::Save)),
         Verb::Saved => Ok(Command::ToggleDialog(Dialog::SavedRuns)),
         Verb::Share => Ok(Command::Share),
         Verb::Export => Ok(Command::ToggleDialog(Dialog::Export)),
-        Verb::Embed => embed(s),
-        Verb::Make => make_exercise(s),
+        Verb::Embed => embed(context),
+        Verb::Make => make_exercise(context),
         Verb::Find => Ok(Command::FocusFilter),
         Verb::Language => Ok(Command::SwitchLanguage),
         Verb::Palette => Ok(Command::ToggleDialog(Dialog::Palette)),
@@ -176,127 +176,127 @@ fn rule(s: &ActionContext, verb: Verb) -> Result<Command, String> {
     }
 }
 
-/// The editor for the run's script, else for what its picture is about, else for a queue.
-fn write_script(s: &ActionContext) -> Result<Command, String> {
-    if s.embedded || s.is_presenting {
-        return refuse(s, Text::ScriptNotHere);
+/// Opens the editor for the run's script, or else for the policy that its picture illustrates, or else for a sample queue policy.
+fn write_script(context: &ActionContext) -> Result<Command, String> {
+    if context.embedded || context.is_presenting {
+        return refuse(context, Text::ScriptNotHere);
     }
-    let role = scripted_role(s.frame.session().scenario()).or(role_of(s.frame.picture_kind));
+    let role = scripted_role(context.frame.session().scenario()).or(role_of(context.frame.picture_kind));
     Ok(Command::Script(role.map_or(ScriptRequest::Sample(Role::Queue), ScriptRequest::Open)))
 }
 
-fn refuse(s: &ActionContext, text: Text) -> Result<Command, String> {
-    Err(s.lang.translate(text).to_owned())
+fn refuse(context: &ActionContext, text: Text) -> Result<Command, String> {
+    Err(context.lang.translate(text).to_owned())
 }
 
-fn play(s: &ActionContext) -> Command {
-    if s.frame.at_end() && !s.frame.playing { Command::Replay } else { Command::Play(!s.frame.playing) }
+fn play(context: &ActionContext) -> Command {
+    if context.frame.at_end() && !context.frame.playing { Command::Replay } else { Command::Play(!context.frame.playing) }
 }
 
-fn to_start(s: &ActionContext) -> Result<Command, String> {
-    if s.frame.view.next == Seq(0) { refuse(s, Text::AtStart) } else { Ok(Command::Seek(Time::ZERO)) }
+fn to_start(context: &ActionContext) -> Result<Command, String> {
+    if context.frame.view.next == Seq(0) { refuse(context, Text::AtStart) } else { Ok(Command::Seek(Time::ZERO)) }
 }
 
-/// After a rewind, back to where the run had come. From there to its result, which a figure or an exercise may be asking for.
-fn to_end(s: &ActionContext) -> Result<Command, String> {
-    let may_skip = !s.embedded && !s.has_exercise;
-    match s.frame.known_until {
-        end if s.frame.view.now < end => Ok(Command::Seek(end)),
-        _ if may_skip && !s.frame.at_end() => Ok(Command::SeekEnd),
-        _ => refuse(s, Text::AtEnd),
+/// Seeks to the furthest simulated time after a rewind, and otherwise to the end of the run. Embedded figures and exercises cannot skip to the end, since they may be asking for the result.
+fn to_end(context: &ActionContext) -> Result<Command, String> {
+    let may_skip = !context.embedded && !context.has_exercise;
+    match context.frame.known_until {
+        end if context.frame.view.now < end => Ok(Command::Seek(end)),
+        _ if may_skip && !context.frame.at_end() => Ok(Command::SeekEnd),
+        _ => refuse(context, Text::AtEnd),
     }
 }
 
-fn step(s: &ActionContext) -> Result<Command, String> {
-    if s.frame.at_end() { refuse(s, Text::NothingLeft) } else { Ok(Command::Step) }
+fn step(context: &ActionContext) -> Result<Command, String> {
+    if context.frame.at_end() { refuse(context, Text::NothingLeft) } else { Ok(Command::Step) }
 }
 
-fn step_back(s: &ActionContext) -> Result<Command, String> {
-    if s.frame.view.next == Seq(0) { refuse(s, Text::AtStart) } else { Ok(Command::StepBack) }
+fn step_back(context: &ActionContext) -> Result<Command, String> {
+    if context.frame.view.next == Seq(0) { refuse(context, Text::AtStart) } else { Ok(Command::StepBack) }
 }
 
-/// A twentieth of the timeline: far enough to see, near enough to find back.
+/// Returns a twentieth of the timeline in microseconds: a visible jump that does not disorient the user.
 fn jump_distance(frame: &Frame) -> u64 {
     (frame.timeline_end.0 / 20).max(1)
 }
 
-fn jump_back(s: &ActionContext) -> Result<Command, String> {
-    let now = s.frame.view.now.0;
+fn jump_back(context: &ActionContext) -> Result<Command, String> {
+    let now = context.frame.view.now.0;
     if now == 0 {
-        refuse(s, Text::AtStart)
+        refuse(context, Text::AtStart)
     } else {
-        Ok(Command::Seek(Time(now.saturating_sub(jump_distance(s.frame)))))
+        Ok(Command::Seek(Time(now.saturating_sub(jump_distance(context.frame)))))
     }
 }
 
-fn jump_forward(s: &ActionContext) -> Result<Command, String> {
-    if s.frame.at_end() {
-        return refuse(s, Text::NothingLeft);
+fn jump_forward(context: &ActionContext) -> Result<Command, String> {
+    if context.frame.at_end() {
+        return refuse(context, Text::NothingLeft);
     }
-    Ok(Command::Seek(Time(s.frame.view.now.0 + jump_distance(s.frame)).min(s.frame.view.until)))
+    Ok(Command::Seek(Time(context.frame.view.now.0 + jump_distance(context.frame)).min(context.frame.view.until)))
 }
 
-fn slower(s: &ActionContext) -> Result<Command, String> {
-    s.frame.chosen_speed.slower().map(Command::SetSpeed).map_or_else(|| refuse(s, Text::SlowestAlready), Ok)
+fn slower(context: &ActionContext) -> Result<Command, String> {
+    context.frame.chosen_speed.slower().map(Command::SetSpeed).map_or_else(|| refuse(context, Text::SlowestAlready), Ok)
 }
 
-fn faster(s: &ActionContext) -> Result<Command, String> {
-    s.frame.chosen_speed.faster().map(Command::SetSpeed).map_or_else(|| refuse(s, Text::FastestAlready), Ok)
+fn faster(context: &ActionContext) -> Result<Command, String> {
+    context.frame.chosen_speed.faster().map(Command::SetSpeed).map_or_else(|| refuse(context, Text::FastestAlready), Ok)
 }
 
-/// Shows the table in which jobs are typed, where the page is not a figure.
-fn jobs(s: &ActionContext) -> Result<Command, String> {
-    if s.embedded { refuse(s, Text::QuotedAlready) } else { Ok(Command::Jobs(JobsRequest::Open)) }
+/// Opens the editable job table, unless the page is embedded.
+fn jobs(context: &ActionContext) -> Result<Command, String> {
+    if context.embedded { refuse(context, Text::QuotedAlready) } else { Ok(Command::Jobs(JobsRequest::Open)) }
 }
 
-/// Shows the example, which says how to open a cluster of one's own.
-fn cluster(s: &ActionContext) -> Result<Command, String> {
-    if s.embedded {
-        refuse(s, Text::QuotedAlready)
+/// Shows the example Kubernetes cluster, which explains how to open one's own.
+fn cluster(context: &ActionContext) -> Result<Command, String> {
+    if context.embedded {
+        refuse(context, Text::QuotedAlready)
     } else {
         Ok(Command::Cluster(Some(ClusterDump::new(Source::Example))))
     }
 }
 
-/// Makes an exercise of the run, where it is not in another page.
-fn make_exercise(s: &ActionContext) -> Result<Command, String> {
-    if s.embedded { refuse(s, Text::QuotedAlready) } else { Ok(Command::ToggleDialog(Dialog::ExerciseMaker)) }
+/// Toggles the dialog that turns the run into an exercise, unless the page is embedded.
+fn make_exercise(context: &ActionContext) -> Result<Command, String> {
+    if context.embedded { refuse(context, Text::QuotedAlready) } else { Ok(Command::ToggleDialog(Dialog::ExerciseMaker)) }
 }
 
-/// Writes what puts the run into another page, where it is not in one.
-fn embed(s: &ActionContext) -> Result<Command, String> {
-    if s.embedded { refuse(s, Text::QuotedAlready) } else { Ok(Command::ToggleDialog(Dialog::Embed)) }
+/// Toggles the dialog with the embed code, unless the page is already embedded.
+fn embed(context: &ActionContext) -> Result<Command, String> {
+    if context.embedded { refuse(context, Text::QuotedAlready) } else { Ok(Command::ToggleDialog(Dialog::Embed)) }
 }
 
-fn present(s: &ActionContext) -> Result<Command, String> {
-    if s.embedded {
-        refuse(s, Text::QuotedAlready)
+fn present(context: &ActionContext) -> Result<Command, String> {
+    if context.embedded {
+        refuse(context, Text::QuotedAlready)
     } else {
-        Ok(Command::Present(if s.is_presenting { PresentRequest::End } else { PresentRequest::Begin }))
+        Ok(Command::Present(if context.is_presenting { PresentRequest::End } else { PresentRequest::Begin }))
     }
 }
 
-fn when_presenting(s: &ActionContext, request: PresentRequest) -> Result<Command, String> {
-    if s.is_presenting { Ok(Command::Present(request)) } else { refuse(s, Text::PresentFirst) }
+fn when_presenting(context: &ActionContext, request: PresentRequest) -> Result<Command, String> {
+    if context.is_presenting { Ok(Command::Present(request)) } else { refuse(context, Text::PresentFirst) }
 }
 
-/// Opens the race where there is something to race with, and closes it.
-fn race(s: &ActionContext) -> Result<Command, String> {
-    if s.frame.race_lanes.is_some() {
+/// Toggles the race (a side-by-side comparison of policies), if the scenario has something to compare.
+fn race(context: &ActionContext) -> Result<Command, String> {
+    if context.frame.race_lanes.is_some() {
         Ok(Command::Race(false))
-    } else if s.frame.view.metrics.resilience.is_some() {
+    } else if context.frame.view.metrics.resilience.is_some() {
         Ok(Command::Race(true))
-    } else if s.frame.view.classes.is_empty() || s.frame.view.workers.is_empty() {
-        refuse(s, Text::RaceNothing)
+    } else if context.frame.view.classes.is_empty() || context.frame.view.workers.is_empty() {
+        refuse(context, Text::RaceNothing)
     } else {
         Ok(Command::Race(true))
     }
 }
 
-/// Opens the race against the truth, where work is predicted at all.
-fn race_exact_predictor(s: &ActionContext) -> Result<Command, String> {
-    match race(s)? {
-        Command::Race(true) if s.frame.view.predict_policy.key == "exact" => refuse(s, Text::NothingPredicted),
+/// Opens a race between the current work predictor and the exact one, unless the predictor is already exact.
+fn race_exact_predictor(context: &ActionContext) -> Result<Command, String> {
+    match race(context)? {
+        Command::Race(true) if context.frame.view.predict_policy.key == "exact" => refuse(context, Text::NothingPredicted),
         Command::Race(true) => Ok(Command::RaceExactPredictor),
         other => Ok(other),
     }

@@ -1,4 +1,4 @@
-//! The builder's state: what is selected in it, what was read from the run, and its search.
+//! The state of the visual system builder: its selection, the system read from the run, and its capacity search.
 
 use std::rc::Rc;
 use switchyard::race::Findings;
@@ -6,10 +6,10 @@ use switchyard::scenario::Step;
 use switchyard::session::Session;
 use switchyard_picture::builder::{Edit, Outcome, System, Variable};
 
-/// How many seeds a search gives each value.
+/// Number of seeds with which the search evaluates each value.
 pub const SEEDS: u32 = 5;
 
-/// What the side panel has controls for.
+/// The part of the system whose controls the side panel shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
     /// The load, and the run as a whole.
@@ -22,67 +22,67 @@ pub enum Part {
     Fault(usize),
 }
 
-/// What is asked of the builder.
+/// A request to the builder.
 #[derive(Clone, Debug, PartialEq)]
 pub enum BuildRequest {
-    /// Opens it on the run, or on the template at this index.
+    /// Opens the builder on the template at the given index, or on the current run for `None`.
     Open(Option<usize>),
     /// Shows the stage again.
     Close,
     /// Shows the controls of a part.
     Select(Part),
-    /// Puts the controls away where they cover the diagram.
+    /// Hides the controls on narrow screens, where they cover the diagram.
     CloseSheet,
     /// Shows the scenario's text, or the diagram.
     ShowYaml(bool),
     /// Changes the scenario.
     Edit(Box<Edit>),
-    /// Chooses the path of what a search varies.
+    /// Selects, by path, the variable that the search varies.
     Vary(String),
     /// Starts the search.
     Find,
-    /// Ends it.
+    /// Cancels the search.
     Cancel,
-    /// Puts its answer in force.
+    /// Applies the search result to the scenario.
     UseAnswer,
 }
 
-/// A search for the fewest.
+/// A search for the smallest sufficient value of a variable, such as a replica count.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Search {
-    /// What is known.
+    /// The results so far.
     pub findings: Rc<Findings>,
-    /// How much is done, 0 to 1; `None` when it is over.
+    /// Progress from 0 to 1, or `None` once the search has ended.
     pub progress: Option<f64>,
 }
 
-/// The builder, while it is open.
+/// The state of the open builder.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BuilderState {
-    /// The scenario, with what was done by hand.
+    /// The scenario, including the user's manual inputs.
     pub system: Rc<System>,
     /// The run that `system` was read from.
     pub run_id: u32,
-    /// What had been done to that run by hand.
+    /// The manual inputs that the run had when `system` was read.
     pub inputs: Vec<Step>,
     /// The result of the run, once it has been computed ahead.
     pub outcome: Option<Rc<Outcome>>,
-    /// What has its controls shown.
+    /// The part whose controls are shown.
     pub selected: Part,
-    /// Whether they are shown on a narrow screen.
+    /// Whether the controls are shown on a narrow screen.
     pub has_sheet: bool,
-    /// Whether the text stands in the place of the diagram.
+    /// Whether the scenario's YAML is shown instead of the diagram.
     pub shows_yaml: bool,
-    /// The path that was chosen for the search.
+    /// Path of the variable chosen for the search.
     pub varied: Option<String>,
-    /// True when a link asks for that search and it has not begun.
+    /// Whether a link requested a search over `varied` that has not started yet.
     pub is_search_due: bool,
     /// The search of this scenario.
     pub search: Option<Search>,
 }
 
 impl BuilderState {
-    /// Of a run, with its first tier selected.
+    /// Creates the state for a run, with its first tier selected, or the control plane if it has no tiers.
     pub fn new(session: &Session, run_id: u32) -> Self {
         let system = Rc::new(System::of(session.to_config()));
         Self {
@@ -99,36 +99,36 @@ impl BuilderState {
         }
     }
 
-    /// Of a link's word, which is the path of its search if it has one.
-    pub fn of_link_word(word: &str, session: &Session, run_id: u32) -> Self {
+    /// Restores the state from a link's `token`, which is the path of the searched variable if there was a search.
+    /*>>from_link_token*/ pub fn of_link_word(token: &str, session: &Session, run_id: u32) -> Self {
         let state = Self::new(session, run_id);
-        let varied = state.system.variables.iter().any(|variable| variable.path == word).then(|| word.to_owned());
+        let varied = state.system.variables.iter().any(|variable| variable.path == token).then(|| token.to_owned());
         Self { is_search_due: varied.is_some(), varied, ..state }
     }
 
-    /// The word for a link.
-    pub fn link_word(&self) -> String {
+    /// Returns the token that represents this state in a link.
+    /*>>link_token*/ pub fn link_word(&self) -> String {
         self.varied.as_deref().filter(|_| self.search.is_some()).unwrap_or("open").to_owned()
     }
 
-    /// The same choices for another run, as far as it has what they are about.
+    /// Returns the state for another run, keeping the user's choices where they still apply.
     #[must_use]
     pub fn carried_over(&self, session: &Session, run_id: u32) -> Self {
         let new = Self::new(session, run_id);
-        let is_there = match self.selected {
+        let still_exists = match self.selected {
             Part::Clients | Part::Control => true,
             Part::Tier(index) => index < new.system.tiers.len(),
             Part::Fault(index) => index < new.system.faults.len(),
         };
-        let (selected, has_sheet) = if is_there { (self.selected, self.has_sheet) } else { (new.selected, false) };
+        let (selected, has_sheet) = if still_exists { (self.selected, self.has_sheet) } else { (new.selected, false) };
         Self { selected, has_sheet, shows_yaml: self.shows_yaml, varied: self.varied.clone(), ..new }
     }
 
-    /// What a search varies: what was chosen, else the replicas of the busiest tier.
+    /// Returns the variable to search over: the chosen one, or else the replicas of the busiest tier, or else the first.
     pub fn variable(&self) -> Option<&Variable> {
-        let all = &self.system.variables;
+        let variables = &self.system.variables;
         let busiest = self.outcome.as_ref().and_then(|outcome| outcome.load.busiest);
-        let chosen = all.iter().find(|variable| Some(&variable.path) == self.varied.as_ref());
-        chosen.or_else(|| all.iter().find(|variable| Some(variable.tier) == busiest)).or(all.first())
+        let chosen = variables.iter().find(|variable| Some(&variable.path) == self.varied.as_ref());
+        chosen.or_else(|| variables.iter().find(|variable| Some(variable.tier) == busiest)).or(variables.first())
     }
 }

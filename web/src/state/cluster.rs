@@ -4,21 +4,21 @@ use std::rc::Rc;
 use switchyard::cluster::LINK_PREFIX;
 use web_sys::File;
 
-/// The fragment that leads to the example.
+/// The URL fragment that opens the example cluster.
 const EXAMPLE: &str = "cluster";
 
-/// Where a cluster comes from.
+/// The origin of a cluster dump.
 #[derive(Debug)]
 pub enum Source {
     /// The example that comes with the program.
     Example,
     /// The fragment of a link.
     Link(String),
-    /// Files, which the worker reads.
+    /// Local files, which the web worker reads.
     Files(Vec<File>),
 }
 
-/// A cluster that was opened. The same files opened again are another dump: they may have changed.
+/// An opened cluster dump. Dumps are compared by identity, because files opened a second time may have changed.
 #[derive(Clone, Debug)]
 pub struct ClusterDump(pub(crate) Rc<Source>);
 
@@ -29,20 +29,20 @@ impl PartialEq for ClusterDump {
 }
 
 impl ClusterDump {
-    /// The dump of a source.
+    /// Creates a dump that is read from `source`.
     pub fn new(source: Source) -> Self {
         Self(Rc::new(source))
     }
 
-    /// The dump that a link or its fragment leads to; `None` for the link of a run.
-    pub fn of_link(link: &str) -> Option<Self> {
+    /// Returns the dump that a link or its fragment refers to, or `None` for a link to a run.
+    /*>>from_link*/ pub fn of_link(link: &str) -> Option<Self> {
         match link.trim().rsplit('#').next()? {
             EXAMPLE => Some(Self::new(Source::Example)),
             fragment => fragment.starts_with(LINK_PREFIX).then(|| Self::new(Source::Link(fragment.to_owned()))),
         }
     }
 
-    /// What the address says of it. Browsers copy their history to other machines, so it says nothing of files.
+    /// Returns the URL fragment for this dump. It is empty for local files, because browsers sync their history to other machines.
     pub fn fragment(&self) -> String {
         match &*self.0 {
             Source::Example => EXAMPLE.to_owned(),
@@ -51,7 +51,7 @@ impl ClusterDump {
         }
     }
 
-    /// Its file, when it has one and no more: that can be run as a scenario, too.
+    /// Returns the dump's file if it has exactly one. Such a file can also be run as a scenario.
     pub fn only_file(&self) -> Option<&File> {
         match &*self.0 {
             Source::Files(files) if files.len() == 1 => files.first(),

@@ -1,42 +1,42 @@
-//! A table whose headings the reader maps to columns.
+//! The state of the dialog in which the user maps an imported table's headings to known columns.
 
 use std::rc::Rc;
 use switchyard::import::table::ColumnChooser;
 
-/// The table, and the choices so far.
+/// An imported table and the column mapping chosen so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ColumnDialog {
-    /// Where it came from.
+    /// The source of the table.
     pub origin: Origin,
-    /// Its headings and their columns.
+    /// The table's headings and the columns that they map to.
     pub chooser: ColumnChooser,
-    /// True once the reader has chosen: the sheet then opens only on request.
+    /// Whether the user has chosen a mapping. The dialog then opens only on request.
     pub is_answered: bool,
 }
 
 impl ColumnDialog {
-    /// That of a table as it came.
+    /// Creates the unanswered dialog for a newly imported table.
     pub fn new(origin: Origin, chooser: ColumnChooser) -> Self {
         Self { origin, chooser, is_answered: false }
     }
 }
 
-/// Where a table came from, with its content.
+/// The source of an imported table, with its content.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Origin {
-    /// A file of this name.
+    /// A file's name and bytes.
     File(String, Rc<Vec<u8>>),
-    /// A text that was pasted into this row of the table of jobs.
+    /// A row index in the job table, and the text pasted there.
     Paste(usize, Rc<str>),
 }
 
 /// A request about the mapping.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Request {
-    /// Opens the sheet.
+    /// Opens the dialog.
     Show,
-    /// Makes the heading at this index a column, or says that there is no such column.
+    /// Maps the named column to the heading at the given index, or marks it as absent with `None`.
     Pick(&'static str, Option<usize>),
-    /// Reads the table with the choices.
+    /// Imports the table with the chosen mapping.
     Apply,
 }

@@ -23,126 +23,126 @@ use switchyard_picture::speed::Speed;
 use switchyard_picture::theme::Theme;
 use web_sys::Element;
 
-/// Something the page can be asked to do.
+/// A request from a component to the root of the application.
 #[derive(Clone, PartialEq)]
 pub enum Command {
-    /// Starts or stops time.
+    /// Starts (`true`) or pauses playback.
     Play(bool),
-    /// Begins this scenario: playing, or paused at a moment.
+    /// Starts a scenario, either playing or paused at the given time.
     Begin(Box<RunConfig>, Option<Time>),
-    /// One event on.
+    /// Steps forward by one event.
     Step,
-    /// One event back.
+    /// Steps back by one event.
     StepBack,
-    /// Goes to a moment.
+    /// Seeks to the given time.
     Seek(Time),
     /// Goes to the end of the run.
     SeekEnd,
     /// Plays from the start.
     Replay,
-    /// Goes to the moment of an event and looks at what it is about.
+    /// Seeks to an event and selects its subject.
     ExplainEvent(Seq),
-    /// The same for one of the causes of what is asked about: the question stays.
+    /// Seeks to a cause of the explained event and selects its subject, keeping the original explanation open.
     VisitCause(Seq),
     /// Changes the speed.
     SetSpeed(Speed),
     /// Shows another branch.
     SwitchBranch(BranchId),
-    /// Changes the run.
+    /// Applies a manual input, such as a fault, to the run.
     ApplyInput(Input),
-    /// Undoes what was done last.
+    /// Undoes the last change.
     Undo,
-    /// Does again what was undone last.
+    /// Redoes the last undone change.
     Redo,
-    /// Opens a branch here.
+    /// Creates a branch at the current time.
     Fork,
-    /// Calls a branch something.
+    /// Renames a branch.
     RenameBranch(BranchId, String),
     /// Deletes a branch.
     DeleteBranch(BranchId),
-    /// Compares with another branch, or no longer.
+    /// Compares with the given branch, or ends the comparison for `None`.
     Compare(Option<BranchId>),
-    /// Goes to the next of a kind of event, or to the one before.
+    /// Seeks to the next or previous event of a category.
     Jump(EventCategory, Direction),
-    /// Chooses what the keys jump to.
+    /// Sets the event category that the jump shortcuts seek to.
     SetJumpTarget(EventCategory),
-    /// Stops the run when a sentence becomes true.
+    /// Adds a breakpoint that stops the run when the given condition becomes true.
     AddBreakpoint(String),
-    /// Waits for the sentence at this index no longer.
+    /// Removes the breakpoint at the given index.
     RemoveBreakpoint(usize),
-    /// Puts a policy in force in an exercise, from its start if no action is left.
+    /// Applies a policy in an exercise, restarting the exercise if no actions are left.
     TryPolicy(Input),
-    /// Looks at something.
+    /// Selects an item for the inspector.
     Select(Selected),
-    /// This thing on the stage has the focus: the tab key leads back to it.
+    /// Records which item on the stage has the focus, so that Tab returns to it.
     Focus(Selected),
     /// Shows the scenario's picture on the stage, or the whole cluster.
     ShowPicture(bool),
-    /// Turns the picture's knob to the value at this index.
+    /// Sets the picture's knob (its adjustable parameter) to the value at the given index.
     SetKnob(usize),
     /// Shows a panel.
     ShowPanel(Tab),
-    /// Puts a panel beside the chosen one, or takes it away.
+    /// Pins a panel next to the selected one, or unpins it for `None`.
     PinPanel(Option<Tab>),
-    /// Lets the panel in the drawer take the whole stage, or no longer.
+    /// Sets whether the panel in the drawer covers the whole stage.
     WidenPanel(bool),
-    /// Divides the page in another way.
+    /// Changes the page layout.
     SetLayout(Layout),
-    /// Shows a part of the page where there is room for one only.
+    /// Switches panes on a screen that fits only one.
     ShowPane(Pane),
     /// Opens a dialog, or closes it if it is open.
     ToggleDialog(Dialog),
     /// Closes whichever dialog is open.
     CloseDialog,
-    /// Begins a built-in scenario.
+    /// Starts the built-in scenario at the given index.
     OpenBuiltin(usize),
-    /// Begins the default scenario with so many workers.
+    /// Starts the default scenario with the given number of workers.
     OpenScaled(u16),
-    /// Begins the scenario that this text describes.
+    /// Parses and starts a scenario.
     OpenText(String),
-    /// Begins what the bytes of a file describe.
+    /// Opens a file, given its name and bytes.
     OpenFile(String, Vec<u8>),
-    /// Begins the table on a sheet of the workbook that has this name.
+    /// Runs the table on a worksheet, given the workbook's name and the sheet.
     OpenSheet(String, switchyard_browser::workbook::Sheet),
-    /// Says which heading of a table is which column.
+    /// Maps the headings of an imported table to columns.
     Columns(columns::Request),
-    /// A file could not be read.
+    /// Reports that a file could not be read, given its name and the error message.
     ReadFailed(String, String),
     /// Copies the link.
     Share,
-    /// Goes back to what a figure or an exercise began with.
+    /// Resets an embedded figure or an exercise to its initial state.
     Reset,
-    /// Begins the exercise anew for the student with this id.
+    /// Restarts the exercise for the student with the given ID.
     SetStudent(String),
-    /// Lets this link lead to the run on the playground.
+    /// Points the given link element to the current run in the playground.
     LinkToPlayground(Element),
-    /// The clipboard said whether it took the link.
+    /// Reports whether the link was copied to the clipboard.
     LinkCopied(bool),
-    /// The next language.
+    /// Switches to the next language.
     SwitchLanguage,
-    /// Another theme.
+    /// Changes the colour theme.
     SetTheme(Theme),
-    /// Asks for a file to open.
+    /// Opens the file picker.
     BrowseFiles,
-    /// Takes the banner away.
+    /// Dismisses the banner.
     DismissBanner,
     /// Shows a note for a short while.
     ShowNote(&'static str),
-    /// Takes the note away.
+    /// Hides the note.
     HideNote,
-    /// A file is dragged over the page, or no longer.
+    /// Reports whether a file is being dragged over the page.
     DragFile(bool),
     /// Puts the cursor into the event filter.
     FocusFilter,
-    /// Closes what lies on top; at last, looks at the whole system.
+    /// Closes the topmost overlay or, if none is open, selects the whole system.
     CloseTopmost,
-    /// Opens the race, or closes it.
+    /// Opens (`true`) or closes the race, a side-by-side comparison of policies.
     Race(bool),
-    /// Opens the race of the predictor in force against the truth.
+    /// Opens a race between the current work predictor and the exact one.
     RaceExactPredictor,
-    /// Shows a part of the race.
+    /// Switches to a tab of the race.
     ShowRaceTab(RaceTab),
-    /// Changes the lanes.
+    /// Changes the lanes (competing configurations) of the race.
     Lanes(LaneRequest),
     /// Changes, starts or ends the sweep.
     Sweep(SweepRequest),
@@ -158,6 +158,6 @@ pub enum Command {
     Cluster(Option<ClusterDump>),
     /// Shows a database of runs and sweeps, or begins one of its runs.
     Database(database::Request),
-    /// Saves runs, and opens those that are kept.
+    /// Saves a run or opens a saved one.
     Saved(SaveCommand),
 }

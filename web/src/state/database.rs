@@ -5,37 +5,37 @@ use std::rc::Rc;
 use switchyard_database::{Contents, ReadFailure};
 use switchyard_picture::text::{Lang, Text};
 
-/// What SQLite adds to a database's name for its write-ahead log.
+/// The suffix that SQLite appends to a database's file name for its write-ahead log.
 pub(crate) const WAL_SUFFIX: &str = "-wal";
 
 /// A request about a database.
 #[derive(Clone, PartialEq)]
 pub enum Request {
-    /// Shows one that was read.
+    /// Shows a database that has been read.
     Show(OpenedDatabase),
-    /// Says why the file of this name was not.
+    /// Reports why the named file could not be opened.
     Refuse(String, Refusal),
-    /// Begins the scenario of the run with this number.
+    /// Starts the scenario of the run with the given ID.
     Run(i64),
 }
 
-/// Why files are no database.
+/// The reason why a file cannot be opened as a database.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Refusal {
-    /// What the reader says.
+    /// The database reader failed.
     Unreadable(ReadFailure),
     /// A write-ahead log came without its database.
     WalWithoutDatabase,
 }
 
-/// A database that was read. The same file opened again is another one: it may have grown.
+/// An opened database. Values are compared by identity, because a file opened a second time may have grown.
 #[derive(Clone)]
 pub struct OpenedDatabase {
     /// The file's name.
     pub name: Rc<str>,
-    /// What it holds.
+    /// The runs and sweeps in the database.
     pub contents: Rc<Contents>,
-    /// True when its write-ahead log came with it.
+    /// Whether the write-ahead log was opened together with the database.
     pub has_wal: bool,
 }
 
@@ -52,7 +52,7 @@ impl fmt::Debug for OpenedDatabase {
 }
 
 impl Refusal {
-    /// In words, for the file of this name.
+    /// Returns the localised error message for the file called `name`.
     pub fn describe(self, lang: Lang, name: &str) -> String {
         match self {
             Self::Unreadable(ReadFailure::Empty) => lang.fill(Text::DatabaseEmpty, &[name]),

@@ -1,34 +1,34 @@
-//! Drafts: typed text that is not in force, kept in local storage together with the text that it was typed over.
+//! Drafts: edited text that has not been applied, kept in local storage together with the base text that it was edited from.
 //!
 //! A key holds `[base, text, base, text, ...]`, the newest draft first, and one draft for each base.
 
 use crate::browser;
 
-/// The most bytes of the drafts under one key, with their bases. All of a site's local storage has about 5 MB.
+/// Maximum total size in bytes of the drafts under one key, including their bases. A site has about 5 MB of local storage.
 const BYTES_MAX: usize = 500_000;
-/// The most drafts under one key; the oldest gives way.
+/// Maximum number of drafts under one key. The oldest is evicted first.
 const DRAFTS_MAX: usize = 8;
 
-/// A kept text.
+/// A stored edit that has not been applied.
 pub struct Draft {
-    /// What was in force while it was typed.
+    /// The text that was in effect while the draft was typed.
     pub base: String,
-    /// What was typed.
+    /// The edited text.
     pub text: String,
 }
 
 impl Draft {
-    /// The newest draft under `key` that fits.
-    pub fn find(key: &str, fits: impl Fn(&Self) -> bool) -> Option<Self> {
-        read_all(key).into_iter().find(fits)
+    /// Returns the newest draft under `key` that satisfies `predicate`.
+    pub fn find(key: &str, predicate: impl Fn(&Self) -> bool) -> Option<Self> {
+        read_all(key).into_iter().find(predicate)
     }
 
-    /// Replaces the draft of `base` under `key`; false when the browser does not keep it.
+    /// Replaces the draft of `base` under `key`. Returns whether it was stored.
     pub fn save(key: &str, base: &str, text: &str) -> bool {
         Self::rebase(key, base, base, text)
     }
 
-    /// The same for a draft that was typed over `old_base` until now.
+    /// Saves `text` as the draft of `base` and removes the draft of `old_base`. Returns whether it was stored.
     pub fn rebase(key: &str, old_base: &str, base: &str, text: &str) -> bool {
         let mut drafts = read_all(key);
         drafts.retain(|draft| draft.base != base && draft.base != old_base);
@@ -55,7 +55,7 @@ impl Draft {
 }
 
 fn read_all(key: &str) -> Vec<Draft> {
-    let stored: Option<Vec<String>> = browser::load(&storage_key(key)).and_then(|it| serde_json::from_str(&it).ok());
+    let stored: Option<Vec<String>> = browser::load(&storage_key(key)).and_then(|json| serde_json::from_str(&json).ok());
     let mut texts = stored.unwrap_or_default().into_iter();
     std::iter::from_fn(|| Some(Draft { base: texts.next()?, text: texts.next()? })).collect()
 }

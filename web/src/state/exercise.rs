@@ -9,85 +9,85 @@ use switchyard::exercise::{self, Assignment, Exercise, Grade, RuleViolation};
 use switchyard::scenario::{RunConfig, Scenario, Step};
 use switchyard_picture::text::Lang;
 
-/// Where the browser keeps codes and guesses, for the lessons' pages.
+/// Local storage key for the completion codes and guesses that the lesson pages read.
 const STORAGE_KEY: &str = "learn";
-/// The kind of storage key for the solution of a code exercise that this browser has seen last.
+/// Storage key prefix for the last solution of a coding exercise seen by this browser.
 const SOLUTION_KIND: &str = "solution.v1";
 
-/// The exercise that the run is for, and how far what was done comes.
+/// The exercise being attempted, and the grade of the student's inputs so far.
 #[derive(Clone, Debug)]
 pub struct ActiveExercise {
     pub(crate) assignment: Rc<Assignment>,
-    /// What was done when it was graded last.
+    /// The inputs that were last graded.
     pub(crate) inputs: Vec<Step>,
-    /// `None` as long as nothing was done.
+    /// The result of grading, or `None` while there are no inputs.
     pub(crate) outcome: Option<Result<Grade, RuleViolation>>,
-    /// There when the inputs solve it, which the run may not have shown yet.
+    /// The completion code, if the inputs solve the exercise. Playback may not have revealed that yet.
     code: Option<String>,
-    /// Whether the run has come to the moment at which it is solved.
-    is_seen: bool,
+    /// Whether playback has reached the time at which the exercise is solved.
+    /*>>is_revealed*/ is_seen: bool,
 }
 
 impl PartialEq for ActiveExercise {
     fn eq(&self, other: &Self) -> bool {
-        // The rest follows from these.
+        // The other fields are derived from these.
         Rc::ptr_eq(&self.assignment, &other.assignment) && self.inputs == other.inputs && self.is_seen == other.is_seen
     }
 }
 
-/// How a goal stands.
+/// The status of one goal of an exercise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum GoalStatus {
-    /// Not yet.
+    /// The goal has not been reached yet.
     Open,
-    /// Since this moment, where it has one.
+    /// The goal was reached, at the given time if it is tied to one.
     Reached(Option<Time>),
-    /// It can no more be reached in this run.
+    /// The goal can no longer be reached in this run.
     Missed,
 }
 
 impl ActiveExercise {
-    /// An exercise, nothing done yet.
+    /// Creates an attempt with no inputs.
     pub fn new(assignment: Assignment) -> Self {
         Self { assignment: Rc::new(assignment), inputs: Vec::new(), outcome: None, code: None, is_seen: false }
     }
 
-    /// The exercise of a key, a link or a file, for the student of the address.
+    /// Parses an exercise from a key, a link or a file's text, for the student named in the page URL.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// Returns an error if `text` does not describe a valid exercise.
     pub fn parse(text: &str) -> Result<Self, String> {
         Assignment::parse(text).map(Self::for_student)
     }
 
-    /// The same of an exercise that is read already.
+    /// Creates an attempt at `assignment` for the student named in the page URL.
     pub fn for_student(assignment: Assignment) -> Self {
         Self::new(assignment.for_student(&address::student()))
     }
 
-    /// The exercise that takes place in this scenario: the present one, that of the address, or a built-in one.
-    pub fn of_config(config: &RunConfig, present: Option<&Self>) -> Option<Self> {
+    /// Returns the exercise that uses `config`, trying `current`, then the one in the page URL, then the built-in ones.
+    /*>>from_config*/ pub fn of_config(config: &RunConfig, current: Option<&Self>) -> Option<Self> {
         let scenario = &config.scenario;
-        // The title tells an exercise from a scenario whose knob was turned to the same run.
-        let is_set_in = |task: &Self| task.scenario().title == scenario.title && task.scenario().runs_like(scenario);
-        let fits = |task: &Self| {
-            *task.assignment.additions() == config.additions && is_set_in(task) || task.is_attempted_in(config)
+        // The title distinguishes an exercise from a scenario whose parameter was adjusted to give the same run.
+        let has_same_scenario = |exercise: &Self| exercise.scenario().title == scenario.title && exercise.scenario().runs_like(scenario);
+        let matches_config = |exercise: &Self| {
+            *exercise.assignment.additions() == config.additions && has_same_scenario(exercise) || exercise.is_attempted_in(config)
         };
-        let asked = || Self::parse(&address::exercise()?).ok().filter(fits);
+        let from_url = || Self::parse(&address::exercise()?).ok().filter(matches_config);
         let builtin = || {
-            Assignment::released(exercise::of_scenario(config.as_scenario()?)?).map(Self::for_student).filter(is_set_in)
+            Assignment::released(exercise::of_scenario(config.as_scenario()?)?).map(Self::for_student).filter(has_same_scenario)
         };
-        present.cloned().filter(fits).or_else(asked).or_else(builtin)
+        current.cloned().filter(matches_config).or_else(from_url).or_else(builtin)
     }
 
-    /// True for the scenario of a code exercise under any script and seed.
+    /// Returns whether the configuration is this coding exercise's scenario, with any script and seed.
     fn is_attempted_in(&self, RunConfig { scenario, additions, .. }: &RunConfig) -> bool {
-        let attempt = self.assignment.coding().and_then(|it| Some((it, scenario.policies.script(it.role())?)));
-        let own = attempt.map(|(coding, script)| coding.config(script, scenario.seed));
-        own.is_some_and(|own| own.scenario.runs_like(scenario) && own.additions == *additions)
+        let attempt = self.assignment.coding().and_then(|coding| Some((coding, scenario.policies.script(coding.role())?)));
+        let expected = attempt.map(|(coding, script)| coding.config(script, scenario.seed));
+        expected.is_some_and(|expected| expected.scenario.runs_like(scenario) && expected.additions == *additions)
     }
 
-    /// Where the browser keeps the student's source.
+    /// Returns the storage key for the student's script.
     pub fn draft_key(&self) -> String {
         self.storage_key("script")
     }
@@ -97,7 +97,7 @@ impl ActiveExercise {
         browser::store(&self.storage_key(SOLUTION_KIND), source);
     }
 
-    /// Makes a solution from another computer the latest draft. A solution that this browser has seen leaves later edits alone.
+    /// Makes a solution from another computer the latest draft. Does nothing if this browser has already seen it, so that later edits survive.
     pub fn adopt_solution(&self, source: &str) {
         let is_new = browser::load(&self.storage_key(SOLUTION_KIND)).as_deref() != Some(source);
         if is_new && Draft::save(&self.draft_key(), source, source) {
@@ -105,45 +105,44 @@ impl ActiveExercise {
         }
     }
 
-    /// Students share computers, so each id has keys of its own.
+    /// Returns the storage key for `kind`. The key includes the student ID, because students share computers.
     fn storage_key(&self, kind: &str) -> String {
         let student = self.assignment.student().map(|id| format!("@{id}")).unwrap_or_default();
         format!("{kind}-{}{student}", self.assignment.name())
     }
 
-    /// The code that this student has earned last in this browser.
+    /// Returns the last completion code that this student earned in this browser.
     pub fn earlier_code(&self) -> Option<String> {
         browser::load(&self.storage_key("code"))
     }
 
-    /// Keeps a code over a reload, also in a figure, whose address holds no run.
+    /// Stores a completion code so that it survives a reload, even in an embedded figure, whose URL does not encode the run.
     pub fn store_code(&self, code: &str) {
         browser::store(&self.storage_key("code"), code);
     }
 
-    /// What runs in it, in a few words.
+    /// Returns the localised title, or `None` if it is empty.
     pub fn title(&self, lang: Lang) -> Option<&str> {
         Some(self.assignment.file().title.say(lang.tag())).filter(|title| !title.is_empty())
     }
 
-    /// Its scenario.
+    /// Returns the exercise's scenario.
     pub fn scenario(&self) -> &Scenario {
         &self.assignment.exercise().scenario
     }
 
-    /// True when a policy that is applied now applies from the start: where it would be too late, and in a lesson's
-    /// exercise that asks for one policy. A teacher's may ask for the right moment.
+    /// Returns whether applying a policy restarts the exercise. It does if no inputs or time remain, and in a built-in exercise that allows only one input. A teacher's exercise may instead depend on the timing.
     pub fn starts_over_for_policy(&self, is_at_end: bool) -> bool {
         let max = self.assignment.exercise().inputs_max;
         self.inputs.len() >= max || is_at_end || max == 1 && !self.assignment.is_own()
     }
 
-    /// True when this is what it was graded for.
+    /// Returns whether `inputs` are the inputs that were last graded.
     pub fn is_graded_for(&self, inputs: &[Step]) -> bool {
         self.inputs == inputs
     }
 
-    /// The same after these inputs.
+    /// Returns a copy of this exercise, graded for `inputs`.
     #[must_use]
     pub fn graded(&self, inputs: &[Step]) -> Self {
         let exercise = self.assignment.exercise();
@@ -153,49 +152,53 @@ impl ActiveExercise {
         Self { assignment: Rc::clone(&self.assignment), inputs: inputs.to_vec(), outcome, code, is_seen: false }
     }
 
-    /// The same as solved, when the run has just shown the last goal.
-    pub fn reveal_solved(&self, now: Time, over: bool) -> Option<Self> {
+    /// Returns a copy marked as solved if playback has just reached the last goal.
+    pub fn reveal_solved(&self, now: Time, is_finished: bool) -> Option<Self> {
         let is_due = self.code.is_some() && !self.is_seen;
-        let is_seen = is_due && self.goals(now, over).iter().all(|mark| matches!(mark, GoalStatus::Reached(_)));
-        is_seen.then(|| Self { is_seen, ..self.clone() })
+        let is_revealed = is_due && self.goals(now, is_finished).iter().all(|status| matches!(status, GoalStatus::Reached(_)));
+        is_revealed.then(|| Self { is_seen: is_revealed, ..self.clone() })
     }
 
-    /// The completion code, when the run has shown that it is solved.
+    /// Returns the completion code once playback has shown that the exercise is solved.
     pub fn code(&self) -> Option<&str> {
         self.code.as_deref().filter(|_| self.is_seen)
     }
 
-    /// Leaves a completion code where the lessons look for it.
+    /// Stores a completion code for the lesson pages to read.
     pub fn store_for_lessons(&self, code: &str) {
-        let kept = browser::load(STORAGE_KEY).and_then(|text| serde_json::from_str(&text).ok());
-        let mut kept: BTreeMap<String, serde_json::Value> = kept.unwrap_or_default();
+        let stored = browser::load(STORAGE_KEY).and_then(|text| serde_json::from_str(&text).ok());
+        let mut stored: BTreeMap<String, serde_json::Value> = stored.unwrap_or_default();
         let lesson = if self.assignment.is_own() { self.assignment.name() } else { self.assignment.exercise().key };
-        kept.insert(format!("{lesson}-code"), code.into());
-        browser::store(STORAGE_KEY, &serde_json::to_string(&kept).unwrap_or_default());
+        stored.insert(format!("{lesson}-code"), code.into());
+        browser::store(STORAGE_KEY, &serde_json::to_string(&stored).unwrap_or_default());
     }
 
-    /// Each goal, in the order of its words: what must become true, what never may, what must hold in the end.
-    pub(crate) fn goals(&self, now: Time, over: bool) -> Vec<GoalStatus> {
+    /// Returns the status of each goal in display order: conditions to reach, conditions to avoid, then conditions that must hold at the end.
+    pub(crate) fn goals(&self, now: Time, is_finished: bool) -> Vec<GoalStatus> {
         let Exercise { reach, never, end, .. } = self.assignment.exercise();
         let Some(Ok(grade)) = &self.outcome else {
             return vec![GoalStatus::Open; reach.len() + never.len() + end.len()];
         };
         let solved = self.is_seen;
-        let reached = (0..reach.len()).map(|place| match grade.reached.get(place) {
+        let reached = (0..reach.len()).map(|index| match grade.reached.get(index) {
             Some(at) if solved || *at <= now => GoalStatus::Reached(Some(*at)),
             _ => GoalStatus::Open,
         });
-        let held = (0..never.len()).map(|place| match grade.broken {
-            Some((broken, at)) if broken == place && at <= now => GoalStatus::Missed,
-            _ if solved || over => GoalStatus::Reached(None),
+        let invariants = (0..never.len()).map(|index| match grade.broken {
+            Some((violated_index, at)) if violated_index == index && at <= now => GoalStatus::Missed,
+            _ if solved || is_finished => GoalStatus::Reached(None),
             _ => GoalStatus::Open,
         });
-        let ended = grade.end.iter().map(|holds| match holds {
-            true if solved || over => GoalStatus::Reached(None),
-            false if over => GoalStatus::Missed,
-            _ => GoalStatus::Open,
-        });
-        reached.chain(held).chain(ended).collect()
+        let final_conditions = grade.end.iter().map(|&holds| {
+    if holds && (solved || is_finished) {
+        GoalStatus::Reached(None)
+    } else if !holds && is_finished {
+        GoalStatus::Missed
+    } else {
+        GoalStatus::Open
+    }
+});
+        reached.chain(invariants).chain(final_conditions).collect()
     }
 }
 
@@ -204,21 +207,21 @@ mod tests {
     use super::*;
     use switchyard::scenario::from_text;
 
-    fn marks(task: &ActiveExercise, now: u64, over: bool) -> String {
-        let sign = |mark: &GoalStatus| match mark {
+    /*>>goal_symbols*/ fn marks(exercise: &ActiveExercise, now: u64, is_finished: bool) -> String {
+        let symbol = |status: &GoalStatus| match status {
             GoalStatus::Open => '-',
             GoalStatus::Reached(_) => '+',
             GoalStatus::Missed => 'x',
         };
-        task.goals(Time(now * 1_000_000), over).iter().map(sign).collect()
+        exercise.goals(Time(now * 1_000_000), is_finished).iter().map(symbol).collect()
     }
 
     #[test]
     pub(crate) fn goals_are_ticked_when_they_are_reached() {
-        let task = ActiveExercise::new(Assignment::builtin("queues").unwrap());
-        assert_eq!(marks(&task, 60, true), "---", "nothing was done");
+        let exercise = ActiveExercise::new(Assignment::builtin("queues").unwrap());
+        assert_eq!(marks(&exercise, 60, true), "---", "nothing was done");
         let late =
-            task.graded(&from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 50s, resume: server}]").unwrap());
+            exercise.graded(&from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 50s, resume: server}]").unwrap());
         assert_eq!(
             [marks(&late, 12, false), marks(&late, 20, false)],
             ["---", "+--"],
@@ -226,14 +229,14 @@ mod tests {
         );
         assert_eq!(marks(&late, 60, true), "+-x", "the line is too long by then");
         let done =
-            task.graded(&from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 16s, resume: server}]").unwrap());
+            exercise.graded(&from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 16s, resume: server}]").unwrap());
         assert_eq!([marks(&done, 16, false), marks(&done, 59, false)], ["+--", "++-"], "nothing is told ahead");
         assert!(done.code().is_none());
         assert!(done.reveal_solved(Time(59_000_000), false).is_none());
         let done = done.reveal_solved(Time(60_000_000), true).unwrap();
         assert_eq!(marks(&done, 0, false), "+++", "what was seen stays");
         assert!(done.code().is_some_and(|code| code.starts_with("SY1.queues.")));
-        assert!(!task.is_graded_for(&done.inputs));
+        assert!(!exercise.is_graded_for(&done.inputs));
         assert!(done != late);
     }
 }

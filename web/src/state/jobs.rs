@@ -6,36 +6,36 @@ use switchyard::jobs::table::{self, Column, PastedTable, Row, TimeUnit};
 use switchyard::jobs::{Discipline, JobSet, Level, Method, Rules, Settings, practice};
 use switchyard::scenario::RunConfig;
 
-/// What was typed.
+/// The editable job table and its scheduling settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct JobTable {
     /// The cells.
     pub rows: Vec<Row>,
-    /// Each [`Field`] as it was typed.
+    /// The raw text of each setting, indexed by [`Field`].
     pub setting_texts: [String; 3],
-    /// The method whose chart is shown.
+    /// The scheduling method whose Gantt chart is shown.
     pub method: Method,
-    /// What textbooks settle differently.
+    /// The scheduling conventions on which textbooks differ.
     pub settings: Settings,
-    /// There while the table is a seed's, and the chart is the student's to draw.
+    /// The state of practice mode, in which the table is generated from a seed and the student draws the chart.
     pub practice: Option<Practice>,
-    /// The rows that practice has replaced, until others are typed.
+    /// The rows from before practice mode, kept until the user edits the table.
     pub rows_before_practice: Option<Vec<Row>>,
 }
 
-/// A setting that is typed.
+/// A setting that is entered as text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Field {
-    /// That of round robin.
+    /// The round-robin quantum.
     Quantum,
-    /// Those of the feedback queue.
+    /// The levels of the multilevel feedback queue.
     Levels,
-    /// Its cost.
+    /// The cost of a context switch.
     ContextSwitch,
 }
 
 impl Field {
-    /// Puts what a text says into the settings; `None` when it makes no sense.
+    /// Parses `text` into this field of `settings`. Returns `None` if it is invalid.
     pub fn parse_into(self, text: &str, settings: &mut Settings) -> Option<()> {
         let time = || table::micros(text).map(Duration);
         match self {
@@ -54,19 +54,19 @@ pub enum JobsRequest {
     Open,
     /// Shows the run of the jobs on the stage.
     Close,
-    /// Another text in a cell.
+    /// Sets the text of the cell at the given row and column.
     Type(usize, Column, String),
-    /// A text was pasted into a cell: rows from there on.
+    /// Replaces the rows from the given index onwards with pasted text.
     Paste(usize, String),
-    /// Takes a row away.
+    /// Removes the row at the given index.
     Remove(usize),
-    /// Takes all rows away.
+    /// Removes all rows.
     Clear,
     /// Shows the chart of another discipline.
     Choose(Method),
-    /// Another text for a setting.
+    /// Sets the text of a setting.
     Set(Field, String),
-    /// Whether an arrival stands before who was just interrupted.
+    /// Whether an arriving job is queued ahead of a job preempted at the same time.
     ArrivalFirst(bool),
     /// Whether the larger priority goes first.
     LargerFirst(bool),
@@ -95,11 +95,11 @@ impl JobTable {
         }
     }
 
-    /// The jobs of a scenario that such a table made, with the words of its link.
-    pub fn of_config(config: &RunConfig, settings: &str, practice: Option<&str>) -> Option<Self> {
+    /// Reconstructs the table from a configuration that it generated, and from the `settings` and `practice` parameters of its link.
+    /*>>from_config*/ pub fn of_config(config: &RunConfig, settings: &str, practice: Option<&str>) -> Option<Self> {
         let (set, method) = JobSet::of(config, Settings::from_link_word(settings))?;
         let mut jobs = Self::new(table::rows_of(&set), method, set.settings.clone());
-        // A link is untrusted: its seed counts only if it gives its table.
+        // Links are untrusted, so accept the seed only if it generates this table.
         let seed = practice.and_then(|seed| seed.parse().ok());
         if let Some(seed) = seed.filter(|seed| practice::table(*seed, set.has_io(), method) == jobs.rows) {
             jobs.begin_practice(seed, set.has_io());
@@ -107,15 +107,15 @@ impl JobTable {
         Some(jobs)
     }
 
-    /// Five jobs that every discipline treats differently.
+    /// Returns a table of five jobs that every discipline schedules differently.
     pub fn example() -> Self {
         let rows = table::pasted("P1 0 8 3\nP2 1 4 1\nP3 2 9 4\nP4 3 5 2\nP5 4 2 5");
         let rules = Rules { quantum: Duration::from_secs(3), ..Rules::default() };
         Self::new(rows, Method::Of(Discipline::Srtf), rules.into())
     }
 
-    /// What a fragment opens: `jobs`, `practice`, or practice of a method, such as `practice=rr`.
-    pub fn of_fragment(fragment: &str) -> Option<Self> {
+    /// Returns the table for a URL fragment: `jobs`, `practice`, or practice with a method, such as `practice=rr`.
+    /*>>from_fragment*/ pub fn of_fragment(fragment: &str) -> Option<Self> {
         let mut jobs = Self::example();
         if fragment != "jobs" {
             let key = fragment.strip_prefix("practice=").or((fragment == "practice").then_some("sjf"))?;
@@ -126,39 +126,40 @@ impl JobTable {
         Some(jobs)
     }
 
-    /// The jobs that can run, and the index of each one's row.
+    /// Returns the valid jobs and the row index of each.
     pub fn job_set(&self) -> (JobSet, Vec<usize>) {
-        let (reading, io) = table::read_with_io(&self.rows);
-        let (rows, jobs) = reading.jobs.into_iter().unzip();
+        let (parsed, io) = table::read_with_io(&self.rows);
+        let (rows, jobs) = parsed.jobs.into_iter().unzip();
         (JobSet { jobs, io, settings: self.settings.clone() }, rows)
     }
 
-    /// Their run under the chosen method.
+    /// Returns the configuration that runs the jobs under the chosen method.
     pub fn config(&self) -> RunConfig {
         self.job_set().0.config(self.method)
     }
 
-    /// Changes the table; what is not about it is left to the page. True when its run is another one now.
+    /// Applies `request`, ignoring requests that the page itself handles. Returns whether the resulting run has changed.
     pub fn change(&mut self, request: JobsRequest) -> bool {
-        let rows = self.rows.clone();
-        let rules = (self.settings.clone(), self.method);
+        let old_rows = self.rows.clone();
+        let old_settings = self.settings.clone();
+        let old_method = self.method;
         if matches!(request, JobsRequest::Type(..) | JobsRequest::Paste(..)) {
             self.rows_before_practice = None;
         }
         match request {
-            JobsRequest::Type(place, column, text) => {
-                self.ensure_row(place);
-                if let Some(row) = self.rows.get_mut(place) {
+            JobsRequest::Type(index, column, text) => {
+                self.ensure_row(index);
+                if let Some(row) = self.rows.get_mut(index) {
                     row[column.place()] = text;
                 }
             }
-            JobsRequest::Paste(place, text) => {
+            JobsRequest::Paste(index, text) => {
                 let pasted = PastedTable::read(&text, TimeUnit::AsWritten).rows;
-                self.rows.truncate(place);
+                self.rows.truncate(index);
                 self.rows.extend(pasted);
             }
-            JobsRequest::Remove(place) if place < self.rows.len() => {
-                self.rows.remove(place);
+            JobsRequest::Remove(index) if index < self.rows.len() => {
+                self.rows.remove(index);
             }
             JobsRequest::Clear => self.rows.clear(),
             JobsRequest::Choose(method) => self.method = method,
@@ -172,28 +173,28 @@ impl JobTable {
             JobsRequest::PreemptedToBack(is_on) => self.settings.preempted_to_back = is_on,
             JobsRequest::Practice(PracticeRequest::Begin(seed, has_io)) => {
                 if self.practice.is_none() {
-                    self.rows_before_practice.get_or_insert_with(|| rows.clone());
+                    self.rows_before_practice.get_or_insert_with(|| old_rows.clone());
                 }
                 self.begin_practice(seed, has_io);
             }
             JobsRequest::Practice(PracticeRequest::End) => self.practice = None,
-            JobsRequest::Practice(request) => self.practice.iter_mut().for_each(|it| it.change(request)),
+            JobsRequest::Practice(request) => self.practice.iter_mut().for_each(|state| state.change(request)),
             JobsRequest::Restore => {
-                self.rows = self.rows_before_practice.take().unwrap_or_else(|| rows.clone());
+                self.rows = self.rows_before_practice.take().unwrap_or_else(|| old_rows.clone());
                 self.practice = None;
             }
             JobsRequest::Open | JobsRequest::Close | JobsRequest::Copy | JobsRequest::Remove(_) => {}
         }
-        let has_other_rules = (&self.settings, self.method) != (&rules.0, rules.1);
-        // The answer was to another question.
-        if has_other_rules && let Some(Practice { seed, has_io, .. }) = self.practice {
+        let rules_changed = (&self.settings, self.method) != (&old_settings, old_method);
+        // The student's answer was for the old rules, so restart the practice.
+        if rules_changed && let Some(Practice { seed, has_io, .. }) = self.practice {
             self.begin_practice(seed, has_io);
         }
         self.rows.truncate(switchyard::jobs::JOBS_MAX);
         while self.rows.last().is_some_and(|row| row.iter().all(String::is_empty)) {
             self.rows.pop();
         }
-        has_other_rules || self.rows != rows
+        rules_changed || self.rows != old_rows
     }
 
     fn begin_practice(&mut self, seed: u32, has_io: bool) {
@@ -202,9 +203,9 @@ impl JobTable {
         self.practice = Some(Practice { seed, has_io, slots, ..Practice::default() });
     }
 
-    fn ensure_row(&mut self, place: usize) {
-        if self.rows.len() <= place {
-            self.rows.resize(place + 1, Row::default());
+    fn ensure_row(&mut self, index: usize) {
+        if self.rows.len() <= index {
+            self.rows.resize(index + 1, Row::default());
         }
     }
 }
@@ -214,16 +215,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn practice_keeps_the_typed_table_and_a_chart_whose_question_stays() {
+    fn practice_preserves_typed_rows_and_resets_the_answer_only_when_rules_change() {
         let mut jobs = JobTable::example();
         let practice = JobsRequest::Practice;
         assert!(jobs.change(practice(PracticeRequest::Begin(1, false))));
-        // The first job runs first, so the second slot is the first that is open.
+        // The first job runs first, so the second slot is the first unsolved one.
         for request in [PracticeRequest::Fill(Some(0)), PracticeRequest::MoveBy(99), PracticeRequest::Check] {
             assert!(!jobs.change(practice(request)));
         }
         assert!(!jobs.change(JobsRequest::Set(Field::Quantum, "3.0".to_owned())));
-        assert_eq!(jobs.practice.as_ref().map(|it| it.cursor), Some(1));
+        assert_eq!(jobs.practice.as_ref().map(|state| state.cursor), Some(1));
         assert!(jobs.change(JobsRequest::Set(Field::ContextSwitch, "1".to_owned())));
         assert!(jobs.practice.as_ref().unwrap().answer.is_empty());
         for request in [practice(PracticeRequest::Begin(2, true)), practice(PracticeRequest::End), JobsRequest::Restore]

@@ -1,4 +1,4 @@
-//! The knob of a run, and a knob that was turned.
+//! The state of a scenario's knob: a parameter that the user can switch between preset values to compare outcomes.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -8,20 +8,20 @@ use switchyard_picture::library;
 use switchyard_picture::subject::{Knob, Outcome, Picture};
 use switchyard_picture::text::Lang;
 
-/// The scenario whose knob was turned, and where to. The values of the knob stay those of that scenario.
+/// A knob setting chosen by the user. The available values always come from the original scenario.
 #[derive(Clone, Debug)]
 pub struct KnobState {
     /// The scenario as it was written.
     pub base_scenario: Rc<Scenario>,
-    /// Its place among the built-in ones.
+    /// Index of `base_scenario` among the built-in scenarios.
     pub builtin_index: Option<usize>,
-    /// The place of the value.
+    /// Index of the chosen value.
     pub choice: usize,
     /// The outcomes of the values that were tried before, by their indices.
     pub tried: BTreeMap<usize, Rc<Outcome>>,
 }
 
-// A scenario may have a million tasks, and choices are compared for every frame.
+// Compares scenarios by address, because one may have a million tasks and this runs on every frame.
 impl PartialEq for KnobState {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.base_scenario, &other.base_scenario) && self.choice == other.choice
@@ -29,45 +29,45 @@ impl PartialEq for KnobState {
 }
 
 impl KnobState {
-    /// The knob of `origin`, with nothing tried yet.
-    pub fn new(origin: Scenario, builtin_index: Option<usize>, choice: usize) -> Self {
-        Self { base_scenario: Rc::new(origin), builtin_index, choice, tried: BTreeMap::new() }
+    /// Creates the state with value `choice` selected and no earlier outcomes.
+    pub fn new(base_scenario: Scenario, builtin_index: Option<usize>, choice: usize) -> Self {
+        Self { base_scenario: Rc::new(base_scenario), builtin_index, choice, tried: BTreeMap::new() }
     }
 
-    /// The knob with all its values.
+    /// Returns the base scenario's knob with all its values.
     pub fn knob(&self, lang: Lang) -> Option<Knob> {
         (Picture::of(&self.base_scenario)?.knob)(&self.base_scenario, lang)
     }
 
-    /// The scenario with the chosen value.
+    /// Returns the base scenario with the chosen value applied.
     pub fn chosen_scenario(&self, knob: &Knob) -> Option<Result<Scenario, ScenarioError>> {
         Some(knob.choices.get(self.choice)?.apply_to(&self.base_scenario))
     }
 
-    /// Its word in a link, such as `metastable/1`. The origin of another scenario would double the link.
+    /// Returns the token for a link, such as `metastable/1`. Returns `None` for a custom scenario, whose base would double the link's length.
     pub fn link_token(&self) -> Option<String> {
         Some(format!("{}/{}", library::builtins().nth(self.builtin_index?)?.0, self.choice))
     }
 
-    /// Reads the word. A link is untrusted, and may be of another version: the word counts only if it leads to the link's run.
-    pub fn of_link_token(word: &str, config: &RunConfig) -> Option<Self> {
-        let (key, choice) = word.split_once('/')?;
-        let index = library::builtins().position(|(known, _)| known == key)?;
+    /// Parses a link's token. Links are untrusted and may come from another version, so the token is accepted only if it reproduces `config`.
+    /*>>from_link_token*/ pub fn of_link_token(token: &str, config: &RunConfig) -> Option<Self> {
+        let (key, choice) = token.split_once('/')?;
+        let index = library::builtins().position(|(candidate, _)| candidate == key)?;
         let state = Self::new(library::builtin(index)?, Some(index), choice.parse().ok()?);
         state.chosen_scenario(&state.knob(Lang::En)?)?.ok()?.runs_like(config.as_scenario()?).then_some(state)
     }
 }
 
-/// The knob of a run with the outcomes that it compares. Each is computed once, for all who show it.
+/// A run's knob and the outcomes that it compares, computed once and shared by all components.
 #[derive(Clone, Default)]
 pub struct KnobComparison {
-    /// The run and the language of the knob.
+    /// The run ID and language for which `knob` was computed.
     key: Option<(u32, Lang)>,
     knob: Option<Rc<Knob>>,
     chosen: usize,
-    /// The ends of this run and of the one before the knob was turned, as far as they are known and are the knob's doing alone.
-    ends: [Option<Frame>; 2],
-    /// The outcomes of those ends.
+    /// The final frames of this run and of the baseline run before the knob changed. Each is `None` if it is not known yet, the knob is untouched, or manual inputs also affect the result.
+    /*>>final_frames*/ ends: [Option<Frame>; 2],
+    /// The outcomes of this run and of the baseline run, in that order.
     pub outcomes: [Option<Rc<Outcome>>; 2],
 }
 
@@ -78,24 +78,24 @@ impl PartialEq for KnobComparison {
 }
 
 impl KnobComparison {
-    /// Computes what is new in `frame`.
-    pub fn update(&mut self, frame: &Frame, turned: Option<&KnobState>, lang: Lang) {
+    /// Recomputes the cached values that `frame` has made stale.
+    pub fn update(&mut self, frame: &Frame, state: Option<&KnobState>, lang: Lang) {
         if self.key.replace((frame.run_id, lang)) != self.key {
-            let own = || (Picture::of_kind(frame.picture_kind)?.knob)(frame.session().scenario(), lang);
-            self.knob = turned.map_or_else(own, |turned| turned.knob(lang)).map(Rc::new);
+            let default_knob = || (Picture::of_kind(frame.picture_kind)?.knob)(frame.session().scenario(), lang);
+            self.knob = state.map_or_else(default_knob, |state| state.knob(lang)).map(Rc::new);
         }
-        self.chosen = turned.map(|turned| turned.choice).or(self.knob.as_ref().map(|knob| knob.chosen)).unwrap_or(0);
-        let is_compared = turned.is_some() && frame.session().inputs().is_empty();
-        for (index, end) in [&frame.final_frame, &frame.baseline].into_iter().enumerate() {
-            let end = end.as_ref().filter(|_| is_compared);
-            if self.ends[index].as_ref() != end {
-                self.ends[index] = end.cloned();
-                self.outcomes[index] = end.map(|end| Rc::new(Outcome::of(end)));
+        self.chosen = state.map(|state| state.choice).or(self.knob.as_ref().map(|knob| knob.chosen)).unwrap_or(0);
+        let is_compared = state.is_some() && frame.session().inputs().is_empty();
+        for (index, final_frame) in [&frame.final_frame, &frame.baseline].into_iter().enumerate() {
+            let final_frame = final_frame.as_ref().filter(|_| is_compared);
+            if self.ends[index].as_ref() != final_frame {
+                self.ends[index] = final_frame.cloned();
+                self.outcomes[index] = final_frame.map(|final_frame| Rc::new(Outcome::of(final_frame)));
             }
         }
     }
 
-    /// The knob of the scenario as it was written, and the index of the value that is on.
+    /// Returns the original scenario's knob and the index of the selected value.
     pub fn knob(&self) -> Option<(&Knob, usize)> {
         Some((self.knob.as_ref()?, self.chosen))
     }

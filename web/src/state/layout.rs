@@ -1,31 +1,34 @@
-//! The page layout: how high the panels are, and which one stands beside the others. Remembered by the browser.
+//! The page layout, including the panel height and the pinned panel. It is persisted in local storage.
 
 use crate::browser;
 use switchyard_picture::numbers;
 use switchyard_picture::panel::Tab;
 
-/// The least height of the panels, and what is left for everything else, in CSS pixels.
+/// Minimum height of the panels, in CSS pixels.
 const PANEL_HEIGHT_MIN: u32 = 150;
+/// Height reserved for the rest of the page, in CSS pixels.
 const RESERVED_HEIGHT: u32 = 340;
-/// How the two panels may divide their width, in thousandths for the first.
-const SPLITS: [u32; 2] = [250, 750];
+/// Minimum width of the first of two panels, in thousandths of their total width.
+const SPLIT_MIN: u32 = 250;
+/// Maximum width of the first of two panels, in thousandths of their total width.
+const SPLIT_MAX: u32 = 750;
 
-/// How the page is divided.
+/// The user's layout and display preferences.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Layout {
-    /// The panel that stands beside the chosen one.
+    /// The panel pinned next to the selected one.
     pub pinned_tab: Option<Tab>,
     /// The height of the panels in CSS pixels, if the user chose one.
     pub panel_height: Option<u32>,
     /// The share of the width that the first panel has, in thousandths.
     pub split: u32,
-    /// True while there is room for two panels side by side.
+    /// Whether the window is wide enough for two panels side by side.
     pub wide: bool,
-    /// True when panels and inspector are shown; else the stage has the page for itself.
+    /// Whether the panels and inspector are shown. Otherwise the stage fills the page.
     pub shows_details: bool,
-    /// Whether time slows down by itself around elections.
+    /// Whether playback slows down automatically around elections.
     pub auto_slowdown: bool,
-    /// True when every scenario begins with the whole cluster, and not with its picture.
+    /// Whether scenarios open with the whole cluster instead of their picture.
     pub cluster_first: bool,
 }
 
@@ -44,14 +47,14 @@ impl Default for Layout {
 }
 
 impl Layout {
-    /// As it was left the last time.
+    /// Loads the layout from local storage, using defaults for missing values.
     pub fn load() -> Self {
         let number = |key: &str| browser::load(key).and_then(|text| text.parse().ok());
         let pinned_tab = browser::load("pinned").and_then(|key| Tab::from_key(&key));
-        let split = number("split").unwrap_or(500).clamp(SPLITS[0], SPLITS[1]);
-        let shows_details = browser::load("closer").is_some_and(|word| word == "yes");
-        let auto_slowdown = browser::load("eased").is_none_or(|word| word == "yes");
-        let cluster_first = browser::load("cluster").is_some_and(|word| word == "yes");
+        let split = number("split").unwrap_or(500).clamp(SPLIT_MIN, SPLIT_MAX);
+        let shows_details = browser::load("closer").is_some_and(|value| value == "yes");
+        let auto_slowdown = browser::load("eased").is_none_or(|value| value == "yes");
+        let cluster_first = browser::load("cluster").is_some_and(|value| value == "yes");
         Self {
             pinned_tab,
             panel_height: number("panels"),
@@ -63,7 +66,7 @@ impl Layout {
         }
     }
 
-    /// Lets the browser remember it.
+    /// Saves the layout to local storage.
     pub fn save(&self) {
         browser::store("pinned", self.pinned_tab.map_or("", Tab::key));
         browser::store("panels", &self.panel_height.map_or_else(String::new, |height| height.to_string()));
@@ -75,25 +78,25 @@ impl Layout {
         }
     }
 
-    /// The same with another height of the panels, as far as a window of this height allows.
+    /// Returns a copy with the `requested` panel height, clamped to fit `window_height`.
     #[must_use]
-    pub fn with_height(self, wanted: f64, window: f64) -> Self {
-        let most = (window as u32).saturating_sub(RESERVED_HEIGHT).max(PANEL_HEIGHT_MIN);
-        Self { panel_height: Some((wanted.max(0.0) as u32).clamp(PANEL_HEIGHT_MIN, most)), ..self }
+    pub fn with_height(self, requested: f64, window_height: f64) -> Self {
+        let max_height = (window_height as u32).saturating_sub(RESERVED_HEIGHT).max(PANEL_HEIGHT_MIN);
+        Self { panel_height: Some((requested.max(0.0) as u32).clamp(PANEL_HEIGHT_MIN, max_height)), ..self }
     }
 
-    /// The same with another division between the two panels.
+    /// Returns a copy with the `requested` split in thousandths, clamped to the allowed range.
     #[must_use]
-    pub fn with_split(self, wanted: f64) -> Self {
-        Self { split: (wanted.max(0.0) as u32).clamp(SPLITS[0], SPLITS[1]), ..self }
+    pub fn with_split(self, requested: f64) -> Self {
+        Self { split: (requested.max(0.0) as u32).clamp(SPLIT_MIN, SPLIT_MAX), ..self }
     }
 
-    /// The panel that stands beside `chosen`, where there is room for it.
-    pub fn pinned_beside(&self, chosen: Tab) -> Option<Tab> {
-        self.pinned_tab.filter(|pinned| self.wide && *pinned != chosen)
+    /// Returns the pinned tab if it differs from `selected` and the window is wide enough.
+    /*>>visible_pinned_tab*/ pub fn pinned_beside(&self, selected: Tab) -> Option<Tab> {
+        self.pinned_tab.filter(|pinned| self.wide && *pinned != selected)
     }
 
-    /// What the style sheet reads.
+    /// Returns the CSS custom properties that apply this layout.
     pub fn style(&self) -> String {
         let height = self.panel_height.map_or_else(String::new, |height| format!("--panels:{height}px;"));
         format!("{height}--split:{}%", numbers::format_trimmed(f64::from(self.split) / 10.0, 1))
@@ -114,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn no_panel_stands_beside_itself() {
+    fn pinned_tab_is_hidden_when_selected_or_in_a_narrow_window() {
         let layout = Layout { pinned_tab: Some(Tab::Gantt), ..Layout::default() };
         assert_eq!(layout.pinned_beside(Tab::Lanes), Some(Tab::Gantt));
         assert_eq!(layout.pinned_beside(Tab::Gantt), None);

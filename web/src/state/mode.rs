@@ -1,7 +1,6 @@
 //! The mode: the one view that fills the page between its bars.
 //!
-//! It is derived and not stored, because a mode may cover another: a race that is opened under the table of jobs shows when
-//! the table is closed. Presenting and embedding are no modes; they frame one.
+//! The mode is derived rather than stored, because one mode may cover another: a race opened behind the job table appears when the table is closed. Presenting and embedding are not modes; they wrap one.
 
 use super::builder::BuilderState;
 use super::cluster::ClusterDump;
@@ -11,20 +10,20 @@ use super::script::EditorState;
 use super::ui::Ui;
 use switchyard_picture::frame::{ComparedBranch, Frame};
 
-/// What fills the page, with its state. An earlier variant covers a later one.
+/// The view that fills the page, with its state. Earlier variants take precedence over later ones.
 #[derive(Clone, Copy)]
 pub enum Mode<'a> {
     /// A Kubernetes cluster.
     Cluster(&'a ClusterDump),
     /// The table of jobs.
     Jobs(&'a JobTable),
-    /// The same tasks under several policies.
+    /// A race, which runs the same tasks under several policies.
     Race(&'a Race),
     /// Two branches side by side.
     Compare(&'a ComparedBranch),
     /// The editor of a script beside the stage.
     Script(&'a EditorState),
-    /// The builder.
+    /// The visual system builder.
     Builder(&'a BuilderState),
     /// Protocols side by side.
     Protocols,
@@ -33,8 +32,8 @@ pub enum Mode<'a> {
 }
 
 impl<'a> Mode<'a> {
-    /// The mode that is shown.
-    pub fn of(frame: &'a Frame, ui: &'a Ui) -> Self {
+    /// Returns the mode that is currently shown.
+    /*>>current*/ pub fn of(frame: &'a Frame, ui: &'a Ui) -> Self {
         (ui.cluster.as_ref().map(Self::Cluster))
             .or(ui.jobs.as_ref().map(Self::Jobs))
             .or(ui.race.as_ref().map(Self::Race))
@@ -44,7 +43,7 @@ impl<'a> Mode<'a> {
             .unwrap_or(if ui.shows_protocols(frame) { Self::Protocols } else { Self::Run })
     }
 
-    /// False where the run is hidden, and with it the transport and the knob.
+    /// Returns whether the run is visible, along with its playback and parameter controls.
     pub fn shows_run(self) -> bool {
         !matches!(self, Self::Cluster(_) | Self::Jobs(_))
     }

@@ -1,53 +1,53 @@
-//! Requests about saved runs, and what the page offers to do with one.
+//! Commands for saved runs, and the prompts that offer to restore or export a run.
 
 use super::saved::{SavedRun, store};
 use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Lang, Text};
 
-/// A request about kept runs.
+/// A request about saved runs.
 #[derive(Clone, Debug, PartialEq)]
 pub enum SaveCommand {
     /// Saves the run as it is now.
     Save,
-    /// It was saved under this name, or not, and why.
+    /// Reports the name under which the run was saved, or why saving failed.
     Saved(Result<String, store::StorageError>),
-    /// Saves it as a file.
+    /// Saves the run as a file.
     File,
-    /// Offers something.
+    /// Shows an offer at the foot of the page.
     Offer(Offer),
-    /// Takes the offer away.
+    /// Dismisses the offer.
     Decline,
-    /// Opens a kept run.
+    /// Loads a saved run's link from storage in order to open it.
     Fetch(Box<SavedRun>),
-    /// This is the link of the kept run.
+    /// Opens a saved run, given the link loaded by `Fetch`.
     Open(Box<SavedRun>, String),
-    /// What the page shows is what the tab with this number kept.
+    /// Takes over the autosave of the closed tab with the given ID, whose state the page already shows.
     Adopt(String),
-    /// Takes the runs of a file among those that are saved.
+    /// Imports a file's runs into the saved runs, given its name and bytes.
     Import(String, Vec<u8>),
-    /// Says something.
+    /// Shows a notification.
     Notify(String),
-    /// Says what went wrong.
+    /// Shows an error, given its title and details.
     Fail(String, String),
 }
 
-/// What is offered.
+/// An action that the page suggests to the user.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Offer {
-    /// To go on with what a tab left behind.
+    /// An offer to restore the autosaved run of a closed tab.
     Continue(Box<SavedRun>),
-    /// To save the run as a file, because of this.
+    /// An offer to save the run as a file, with the reason for doing so.
     File(String),
 }
 
 impl Offer {
-    /// The sentence.
+    /// Returns the text of the offer.
     pub fn sentence(&self, lang: Lang) -> String {
         match self {
             Self::Continue(entry) => {
                 lang.fill(Text::ContinueOffer, &[&entry.localised_title(lang), &format_time(entry.at)])
             }
-            Self::File(why) => why.clone(),
+            Self::File(reason) => reason.clone(),
         }
     }
 }

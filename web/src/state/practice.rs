@@ -2,33 +2,33 @@
 
 use switchyard::jobs::practice::Slots;
 
-/// The table that it is for, and what is filled in so far.
+/// A practice problem and the student's answer so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Practice {
-    /// That of the table.
+    /// The seed from which the job table was generated.
     pub seed: u32,
-    /// Whether its jobs do I/O.
+    /// Whether the generated jobs do I/O.
     pub has_io: bool,
-    /// The right chart; `None` when it has too many slots to be drawn.
+    /// The correct chart, or `None` if it has too many time slots to draw.
     pub slots: Option<Slots>,
-    /// For each slot its job, `Some(None)` for none, and `None` while it is blank.
+    /// The job index entered in each time slot. `Some(None)` means idle, and `None` means not filled in.
     pub answer: Vec<Option<Option<usize>>>,
     /// The slot that is filled in next.
     pub cursor: usize,
-    /// True from a check until the next change.
+    /// Whether the answer has been checked since its last change.
     pub is_checked: bool,
 }
 
-/// A request about practice. Keys may come faster than the page is drawn, so none depends on what was drawn.
+/// A request in practice mode. Key presses may outpace rendering, so no request depends on rendered state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PracticeRequest {
-    /// The table of this seed, with or without I/O.
+    /// Starts a problem with the given seed, with or without I/O.
     Begin(u32, bool),
     /// Fills in the slot at the cursor, which moves on.
     Fill(Option<usize>),
-    /// Erases that slot, or the one before a blank one.
+    /// Erases the slot at the cursor or, if that is blank, the previous one.
     Erase,
-    /// Moves the cursor by so many slots.
+    /// Moves the cursor by the given number of slots.
     MoveBy(isize),
     /// Moves the cursor.
     MoveTo(usize),
@@ -39,7 +39,7 @@ pub enum PracticeRequest {
 }
 
 impl Practice {
-    /// The first slot that is wrong, or else the first that is blank; `None` when the chart is right.
+    /// Returns the first wrong slot, or else the first blank one, or `None` if the chart is correct.
     pub fn first_unsolved_slot(&self) -> Option<usize> {
         let slots = self.slots.as_ref()?;
         let is_blank = |slot: &usize| self.answer.get(*slot).is_none_or(Option::is_none);

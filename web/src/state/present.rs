@@ -3,22 +3,22 @@
 use super::direction::Direction;
 use switchyard_picture::theme::Theme;
 
-/// What is chosen for the room.
+/// The display settings of presentation mode.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Presentation {
-    /// Light ink on dark ground, or black on white.
+    /// Whether to use the dark theme instead of black on white.
     pub dark: bool,
-    /// Nothing is shown, so that the class looks elsewhere.
+    /// Whether the screen is blanked, to direct the audience's attention elsewhere.
     pub blank: bool,
 }
 
 impl Presentation {
-    /// The theme of the room.
+    /// Returns the theme to present in.
     pub fn theme(self) -> Theme {
         if self.dark { Theme::Dark } else { Theme::Projector }
     }
 
-    /// How links spell it.
+    /// Returns the token that represents the theme in a link.
     pub fn link_token(self) -> &'static str {
         if self.dark { "dark" } else { "bright" }
     }
@@ -27,14 +27,14 @@ impl Presentation {
 /// A request about the presenting mode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PresentRequest {
-    /// Begins it.
+    /// Enters presentation mode.
     Begin,
-    /// Ends it.
+    /// Leaves presentation mode.
     End,
-    /// To the next cue, or to the one before.
+    /// Moves to the next or previous cue.
     Cue(Direction),
-    /// The other kind of room.
+    /// Switches between the dark and the projector theme.
     ToggleDark,
-    /// Shows nothing, or the run again.
+    /// Blanks or restores the screen.
     Blank,
 }

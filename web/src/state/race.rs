@@ -1,45 +1,45 @@
-//! The state of a race, and the requests that change it.
+//! The state of a race, which runs one workload under several configurations (lanes), and the requests that change it.
 
 use crate::background::{SweepPlan, SweepStatus};
 use switchyard::scenario::{Binding, Input};
 use switchyard_picture::race::LaneChoice;
 use switchyard_picture::text::Text;
 
-/// The race, while the page shows one.
+/// The state of the open race.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Race {
     /// The policies of the lanes.
     pub lane_choices: Vec<LaneChoice>,
-    /// What is shown of it.
+    /// The selected tab.
     pub tab: RaceTab,
-    /// What a sweep would do, or does.
+    /// The parameters of the running or next sweep.
     pub sweep_plan: SweepPlan,
-    /// How far the sweep is.
+    /// The progress of the sweep.
     pub sweep: SweepStatus,
 }
 
 impl Race {
-    /// A race of these lanes, nothing swept yet.
-    pub fn of(lane_choices: Vec<LaneChoice>) -> Self {
+    /// Creates a race with the given lanes and no sweep results.
+    /*>>new*/ pub fn of(lane_choices: Vec<LaneChoice>) -> Self {
         Self { lane_choices, tab: RaceTab::Lanes, sweep_plan: SweepPlan::default(), sweep: SweepStatus::Idle }
     }
 }
 
-/// What is shown of a race.
+/// A tab of the race view.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum RaceTab {
-    /// The lanes at this moment.
+    /// The lanes at the current time.
     #[default]
     Lanes,
-    /// Their figures at rising load.
+    /// The lanes' metrics under increasing load.
     Sweep,
 }
 
 impl RaceTab {
-    /// Both, in the order of the strip.
+    /// All tabs, in display order.
     pub const ALL: [Self; 2] = [Self::Lanes, Self::Sweep];
 
-    /// Its key, for ids and tests.
+    /// Returns the key used in DOM IDs and tests.
     pub fn key(self) -> &'static str {
         match self {
             Self::Lanes => "lanes",
@@ -47,7 +47,7 @@ impl RaceTab {
         }
     }
 
-    /// What the strip calls it.
+    /// Returns the tab's label.
     pub fn label(self) -> Text {
         match self {
             Self::Lanes => Text::RaceLanes,
@@ -56,28 +56,28 @@ impl RaceTab {
     }
 }
 
-/// A request for other lanes.
+/// A request to change the lanes. Each `usize` is a lane index.
 #[derive(Clone, PartialEq)]
 pub enum LaneRequest {
-    /// One more.
+    /// Adds a lane.
     Add,
-    /// One less.
+    /// Removes a lane.
     Remove(usize),
-    /// Another policy, as the input that would choose it.
+    /// Changes a lane's policy to the one that the `Input` selects.
     Set(usize, Box<Input>),
-    /// The policies of the run, with its script.
+    /// Gives a lane the policies of the main run, including its script.
     Script(usize),
-    /// Tasks are bound to nodes at another time.
+    /// Changes when a lane binds tasks to nodes.
     Bind(usize, Binding),
 }
 
 /// A request about the sweep.
 #[derive(Clone, PartialEq)]
 pub enum SweepRequest {
-    /// Another plan.
+    /// Replaces the sweep's parameters.
     Plan(SweepPlan),
-    /// Begins it.
+    /// Starts the sweep.
     Start,
-    /// Ends it.
+    /// Cancels the sweep.
     Cancel,
 }

@@ -1,16 +1,10 @@
 //! Saved runs in the browser's storage: those saved under a name, and the autosaved state of a closed tab.
 //!
-//! A kept run is the text of a link ([`switchyard::link`]): scenario, branches with what was done, moment, view and hashes.
-//! Beside it stands an [`SavedRun`], which says what it is without its being opened. Whatever is read back, from the browser's
-//! storage or from a file, is untrusted, and is validated as any link is.
+//! A run is stored as the text of a link ([`switchyard::link`]): the scenario, the branches with their inputs, the time, the view and hashes. A [`SavedRun`] stored with it describes the run without decoding it. Anything read from browser storage or a file is untrusted and is validated like any link.
 //!
-//! When a tab's state is offered again. A tab keeps its state only after something was done in it by hand: who came by
-//! a link or only looks on has lost nothing. It keeps it under a number of its own, half a second after a change and
-//! every few seconds while time passes, and holds a lock with that number: a number whose lock is free is that of a
-//! tab that is gone, by a crash or by being closed. The newest such state is offered once, within a day, to a page that is
-//! opened without a run in its address, or with the one that the lost tab had there when it knew more (a reload after
-//! a crash). The first thing that is done takes the offer away; the state stays in the sheet of saved runs, under what was
-//! left without saving, among the last few and for a month. Saving a run, or beginning another, leaves nothing to offer.
+//! A tab autosaves only after a manual change, since a user who just follows a link or watches has nothing to lose. It saves under its own ID, half a second after a change and every few seconds during playback. It also holds a lock named after that ID, so a free lock means that the tab was closed or crashed.
+//!
+//! The newest autosave of a closed tab is offered once, within a day. It is offered to a page whose URL has no run, or whose URL equals the closed tab's but lacks some of its state (a reload after a crash). The first user action dismisses the offer. The last few autosaves remain in the saved runs dialog, listed as unsaved, for a month. Saving a run or starting another leaves nothing to offer.
 
 pub mod alive;
 pub mod file;
@@ -27,106 +21,107 @@ use switchyard::session::Tree;
 use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Lang, Text, scenario_title};
 
-/// The most runs that are saved.
+/// Maximum number of saved runs.
 pub const RUNS_MAX: usize = 500;
-/// The longest name, in characters.
+/// Maximum length of a run's name, in characters.
 pub const NAME_MAX: usize = 80;
-/// The longest key, in bytes.
+/// Maximum length of a run's ID, in bytes.
 const ID_MAX: usize = 40;
-/// The longest title that is kept beside a run, in characters.
+/// Maximum length of a stored scenario title, in characters.
 const TITLE_MAX: usize = 200;
-/// How many states of tabs that are gone are kept, and for how long; in milliseconds.
+/// Maximum number of autosaves kept for closed tabs.
 const CLOSED_TABS_MAX: usize = 5;
+/// Time for which a closed tab's autosave is kept, in milliseconds.
 const CLOSED_TAB_TTL_MS: u64 = 30 * 86_400_000;
-/// How long such a state is offered, in milliseconds.
+/// Time for which a closed tab's autosave is offered, in milliseconds.
 const OFFER_TTL_MS: u64 = 86_400_000;
 
-/// What is known of a kept run without opening it.
+/// The metadata of a stored run, available without decoding its link.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SavedRun {
-    /// Its key.
+    /// The storage key.
     pub id: String,
-    /// What a person called it.
+    /// The name that the user gave the run.
     pub name: String,
-    /// The title of its scenario.
+    /// The title of the run's scenario.
     pub title: String,
-    /// The key of its scenario, when that is built in.
+    /// The key of the run's scenario, if it is built in.
     pub builtin: Option<String>,
-    /// When it was kept, in milliseconds since 1970.
+    /// Time of saving, in milliseconds since the Unix epoch.
     pub kept_ms: u64,
-    /// The moment that was looked at.
+    /// The simulated time that was displayed.
     pub at: Time,
-    /// How far it is known in any of its branches.
+    /// The furthest simulated time in any branch.
     pub length: Time,
-    /// How many things were done by hand in the branch that was looked at.
-    pub deeds: usize,
-    /// How many branches it has.
+    /// Number of manual inputs in the displayed branch.
+    /*>>action_count*/ pub deeds: usize,
+    /// Number of branches.
     pub branches: usize,
-    /// For the state of a tab, what there is to know of the tab; `None` for a saved run.
-    pub left: Option<ClosedTab>,
+    /// Details of the tab if this is an autosave, or `None` for an explicitly saved run.
+    /*>>closed_tab*/ pub left: Option<ClosedTab>,
 }
 
-/// What is known of a tab whose state is kept.
+/// Details of the browser tab that wrote an autosave.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ClosedTab {
-    /// What stood in its address bar.
+    /// The run's address as it appeared in the tab's address bar.
     pub address: String,
-    /// True when that was all there was to know.
-    pub whole: bool,
-    /// True when it was offered and not taken.
+    /// Whether `address` encoded the tab's complete state.
+    /*>>is_address_complete*/ pub whole: bool,
+    /// Whether the autosave was offered and declined.
     pub declined: bool,
 }
 
 impl ClosedTab {
-    /// True when a page that was opened at `address` shows all that the tab knew.
+    /// Returns whether opening `address` restores the tab's complete state.
     pub fn is_restored_by(&self, address: &str) -> bool {
         self.whole && !address.is_empty() && self.address == address
     }
 }
 
 impl SavedRun {
-    /// What is known of this run.
-    pub fn of(shared: &RunLink, id: String, name: &str, now_ms: u64) -> Self {
-        let link = &shared.link;
-        let known = link.tree.branches.iter().map(|branch| branch.known_until);
+    /// Creates the metadata for `run_link`.
+    /*>>new*/ pub fn of(run_link: &RunLink, id: String, name: &str, now_ms: u64) -> Self {
+        let link = &run_link.link;
+        let branch_ends = link.tree.branches.iter().map(|branch| branch.known_until);
         Self {
             id,
             name: truncate(name, NAME_MAX),
             title: truncate(&link.scenario.title, TITLE_MAX),
-            builtin: builtin_key(shared).map(str::to_owned),
+            builtin: builtin_key(run_link).map(str::to_owned),
             kept_ms: now_ms,
             at: link.at,
-            length: known.fold(link.at, Time::max),
+            length: branch_ends.fold(link.at, Time::max),
             deeds: link.inputs().len(),
             branches: link.tree.branches.len(),
             left: None,
         }
     }
 
-    /// Reads one back from the browser's storage; `None` when it is none.
+    /// Parses and validates stored metadata. Returns `None` if it is invalid.
     pub fn parse(text: &str) -> Option<Self> {
         let entry = serde_json::from_str::<Self>(text).ok()?;
-        let good = (1..=ID_MAX).contains(&entry.id.len()) && entry.branches > 0;
-        good.then(|| Self { name: truncate(&entry.name, NAME_MAX), title: truncate(&entry.title, TITLE_MAX), ..entry })
+        let is_valid = (1..=ID_MAX).contains(&entry.id.len()) && entry.branches > 0;
+        is_valid.then(|| Self { name: truncate(&entry.name, NAME_MAX), title: truncate(&entry.title, TITLE_MAX), ..entry })
     }
 
-    /// How the browser's storage spells it.
+    /// Returns the JSON that is written to browser storage.
     pub fn serialise(&self) -> String {
         serde_json::to_string(self).expect("an entry has text keys and whole numbers")
     }
 
-    /// The title of its scenario in a language.
+    /// Returns the scenario's title in `lang`.
     pub fn localised_title(&self, lang: Lang) -> String {
-        let known = self.builtin.as_deref().and_then(|key| scenario_title(lang, key));
-        match known.unwrap_or(&self.title) {
+        let builtin_title = self.builtin.as_deref().and_then(|key| scenario_title(lang, key));
+        match builtin_title.unwrap_or(&self.title) {
             "" => lang.translate(Text::OwnScenario).to_owned(),
             title => title.to_owned(),
         }
     }
 
-    /// What it is, in a line: moment, length, what was done.
+    /// Returns the parts of a one-line summary: the time, length, branch count and number of manual inputs.
     pub fn describe(&self, lang: Lang) -> Vec<String> {
         let mut parts = vec![lang.fill(Text::SavedAt, &[&format_time(self.at)])];
         if self.length > self.at {
@@ -137,85 +132,83 @@ impl SavedRun {
         }
         parts.push(match self.deeds {
             0 => lang.translate(Text::BranchNothing).to_owned(),
-            deeds => lang.count(deeds as u64, Text::SavedDeed, Text::SavedDeeds),
+            action_count => lang.count(action_count as u64, Text::SavedDeed, Text::SavedDeeds),
         });
         parts
     }
 }
 
-/// A new key: the moment, so that keys are in the order in which they were made, and a number from 0 to 1 by chance.
-pub fn fresh_id(now_ms: u64, chance: f64) -> String {
-    format!("{now_ms:013}-{:08x}", (chance * f64::from(u32::MAX)) as u32)
+/// Returns a new ID made of a timestamp, so that IDs sort by creation time, and `random`, a number from 0 to 1.
+pub fn fresh_id(now_ms: u64, random: f64) -> String {
+    format!("{now_ms:013}-{:08x}", (random * f64::from(u32::MAX)) as u32)
 }
 
-/// A name for a new run: `wanted`, with a number behind it where it is taken.
-pub fn free_name(wanted: &str, taken: &[SavedRun]) -> String {
-    let wanted = truncate(wanted.trim(), NAME_MAX - 6);
-    let free = |name: &String| !taken.iter().any(|entry| entry.left.is_none() && entry.name == *name);
+/// Returns `requested`, with a number appended if a saved run already has that name.
+pub fn free_name(requested: &str, existing: &[SavedRun]) -> String {
+    let requested = truncate(requested.trim(), NAME_MAX - 6);
+    let is_free = |name: &String| !existing.iter().any(|entry| entry.left.is_none() && entry.name == *name);
     // `Run 2` is followed by `Run 3`.
-    let (stem, first) = match wanted.rsplit_once(' ').and_then(|(stem, last)| Some((stem, last.parse::<u32>().ok()?))) {
+    let (stem, first) = match requested.rsplit_once(' ').and_then(|(stem, last)| Some((stem, last.parse::<u32>().ok()?))) {
         Some((stem, number)) if number > 1 && number < 10_000 => (stem, number + 1),
-        _ => (wanted.as_str(), 2),
+        _ => (requested.as_str(), 2),
     };
     let numbered = (first..).map(|number| format!("{stem} {number}")).take(RUNS_MAX + 1);
-    [wanted.clone()].into_iter().chain(numbered).find(free).unwrap_or_else(|| wanted.clone())
+    [requested.clone()].into_iter().chain(numbered).find(is_free).unwrap_or_else(|| requested.clone())
 }
 
-/// True when there is something in a run that is not to be had elsewhere: something was done in it, or its scenario is
-/// a person's own, or it races lanes.
-pub fn is_worth_keeping(shared: &RunLink) -> bool {
-    let link = &shared.link;
-    let lone = link.tree.branches.len() == 1 && link.tree == Tree::lone(Vec::new());
-    !lone || !link.lanes.is_empty() || builtin_key(shared).is_none()
+/// Returns whether the run has state that cannot be found elsewhere: manual changes, a custom scenario or race lanes.
+pub fn is_worth_keeping(run_link: &RunLink) -> bool {
+    let link = &run_link.link;
+    let is_untouched = link.tree.branches.len() == 1 && link.tree == Tree::lone(Vec::new());
+    !is_untouched || !link.lanes.is_empty() || builtin_key(run_link).is_none()
 }
 
-fn builtin_key(shared: &RunLink) -> Option<&'static str> {
-    builtin::key_of(&shared.link.scenario).filter(|_| shared.additions.is_empty())
+fn builtin_key(run_link: &RunLink) -> Option<&'static str> {
+    builtin::key_of(&run_link.link.scenario).filter(|_| run_link.additions.is_empty())
 }
 
-/// What a page finds of tabs that are gone.
+/// The result of looking for autosaves of closed tabs.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Recovery {
-    /// Nothing that it would speak of.
+    /// No autosave is relevant.
     Nothing,
-    /// A state to offer.
+    /// An autosave to offer to the user.
     Offer(SavedRun),
-    /// What it opened by its address is all that the tab with this number knew.
-    Same(String),
+    /// The page's URL already restores the complete state of the closed tab with this ID.
+    /*>>AlreadyRestored*/ Same(String),
 }
 
-/// What a page that was opened at `address` finds among the kept runs, and the keys of states that are too old or too many.
-/// `alive` are the numbers of tabs that are still there.
+/// Returns the recovery for a page opened at `address`, and the IDs of autosaves that exceed the age or count limit. `open_tabs` holds the IDs of tabs that are still open.
 pub fn find_closed_tabs(
     entries: &[SavedRun],
-    alive: &BTreeSet<String>,
+    open_tabs: &BTreeSet<String>,
     address: &str,
     now_ms: u64,
 ) -> (Recovery, Vec<String>) {
-    let mut gone: Vec<(&SavedRun, &ClosedTab)> = entries
+    let mut closed: Vec<(&SavedRun, &ClosedTab)> = entries
         .iter()
-        .filter(|entry| !alive.contains(&entry.id))
+        .filter(|entry| !open_tabs.contains(&entry.id))
         .filter_map(|entry| Some((entry, entry.left.as_ref()?)))
         .collect();
-    gone.order_by_key(|(entry, _)| std::cmp::Reverse(entry.kept_ms));
+    closed.order_by_key(|(entry, _)| std::cmp::Reverse(entry.kept_ms));
     let age = |entry: &SavedRun| now_ms.saturating_sub(entry.kept_ms);
-    let fresh = gone.iter().take(CLOSED_TABS_MAX).filter(|(entry, _)| age(entry) <= CLOSED_TAB_TTL_MS).count();
-    let old = gone.split_off(fresh).into_iter().map(|(entry, _)| entry.id.clone()).collect();
-    let same = gone.iter().find(|(_, left)| left.is_restored_by(address));
-    let offered = gone.iter().find(|(entry, left)| {
-        !left.declined && age(entry) <= OFFER_TTL_MS && (address.is_empty() || left.address == address)
+    let retained_count = closed.iter().take(CLOSED_TABS_MAX).filter(|(entry, _)| age(entry) <= CLOSED_TAB_TTL_MS).count();
+    let expired = closed.split_off(retained_count).into_iter().map(|(entry, _)| entry.id.clone()).collect();
+    let restored = closed.iter().find(|(_, tab)| tab.is_restored_by(address));
+    let offered = closed.iter().find(|(entry, tab)| {
+        !tab.declined && age(entry) <= OFFER_TTL_MS && (address.is_empty() || tab.address == address)
     });
-    let found = match (same, offered) {
+    let found = match (restored, offered) {
         (Some((entry, _)), _) => Recovery::Same(entry.id.clone()),
         (None, Some((entry, _))) => Recovery::Offer((*entry).clone()),
         (None, None) => Recovery::Nothing,
     };
-    (found, old)
+    (found, expired)
 }
 
-/// At most so many characters of a text.
-fn truncate(text: &str, most: usize) -> String {
-    text.chars().filter(|letter| !letter.is_control()).take(most).collect()
+/// Returns at most `max_chars` characters of `text`, dropping control characters.
+fn truncate(text: &str, max_chars: usize) -> String {
+    text.chars().filter(|ch| !ch.is_control()).take(max_chars).collect()
 }
 
 #[cfg(test)]
@@ -229,12 +222,12 @@ mod tests {
         SavedRun::of(&RunLink::to(library::builtin(0).unwrap().into()), id.to_owned(), name, kept_ms)
     }
 
-    fn left(id: &str, kept_ms: u64, left: ClosedTab) -> SavedRun {
-        SavedRun { left: Some(left), ..entry(id, "", kept_ms) }
+    /*>>autosave*/ fn left(id: &str, kept_ms: u64, tab: ClosedTab) -> SavedRun {
+        SavedRun { left: Some(tab), ..entry(id, "", kept_ms) }
     }
 
     #[test]
-    fn an_entry_says_what_a_run_is() {
+    fn saved_run_describes_the_run_and_round_trips() {
         let mut session = Session::new(library::builtin(0).unwrap()).unwrap();
         session.seek(Time(9_000_000));
         session.seek(Time(3_000_000));
@@ -251,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_read_back_is_checked() {
+    fn parse_validates_stored_metadata() {
         let good = entry("1", "Mine", 5).serialise();
         assert!(SavedRun::parse(&good).is_some());
         assert_eq!(SavedRun::parse("nonsense"), None);
@@ -263,27 +256,27 @@ mod tests {
 
     #[test]
     fn a_name_that_is_taken_gets_a_number() {
-        let taken = [entry("1", "Run", 0), entry("2", "Run 2", 0), left("3", 0, ClosedTab::default())];
-        assert_eq!(free_name(" Run ", &taken), "Run 3");
-        assert_eq!(free_name("Run 2", &taken), "Run 3");
-        assert_eq!(free_name("Other", &taken), "Other");
-        assert_eq!(free_name("2.5", &taken), "2.5");
+        let existing = [entry("1", "Run", 0), entry("2", "Run 2", 0), left("3", 0, ClosedTab::default())];
+        assert_eq!(free_name(" Run ", &existing), "Run 3");
+        assert_eq!(free_name("Run 2", &existing), "Run 3");
+        assert_eq!(free_name("Other", &existing), "Other");
+        assert_eq!(free_name("2.5", &existing), "2.5");
     }
 
     #[test]
-    fn only_what_is_not_to_be_had_elsewhere_is_worth_keeping() {
+    fn only_modified_or_custom_runs_are_worth_keeping() {
         let mut session = Session::new(library::builtin(0).unwrap()).unwrap();
         session.seek(Time(3_000_000));
         assert!(!is_worth_keeping(&RunLink::of(&session)));
         session.act(Input::Crash("w1".to_owned())).unwrap();
         assert!(is_worth_keeping(&RunLink::of(&session)));
-        let mut own = RunLink::to(library::builtin(0).unwrap().into());
-        own.link.scenario.seed += 1;
-        assert!(is_worth_keeping(&own));
+        let mut custom = RunLink::to(library::builtin(0).unwrap().into());
+        custom.link.scenario.seed += 1;
+        assert!(is_worth_keeping(&custom));
     }
 
     #[test]
-    fn the_newest_state_of_a_tab_that_is_gone_is_offered_once() {
+    fn newest_autosave_of_a_closed_tab_is_offered_once() {
         let now = 100 * CLOSED_TAB_TTL_MS;
         let declined = ClosedTab { declined: true, ..ClosedTab::default() };
         let entries = [
@@ -292,8 +285,8 @@ mod tests {
             left("newer", now - 1_000, ClosedTab::default()),
             left("alive", now, ClosedTab::default()),
         ];
-        let alive = BTreeSet::from(["alive".to_owned()]);
-        let offered = |entries: &[SavedRun], address: &str| match find_closed_tabs(entries, &alive, address, now).0 {
+        let open_tabs = BTreeSet::from(["alive".to_owned()]);
+        let offered = |entries: &[SavedRun], address: &str| match find_closed_tabs(entries, &open_tabs, address, now).0 {
             Recovery::Offer(entry) => Some(entry.id),
             _ => None,
         };
@@ -304,13 +297,13 @@ mod tests {
     }
 
     #[test]
-    fn a_reload_after_a_crash_is_offered_what_the_address_did_not_know() {
-        let behind = ClosedTab { address: "v2.1.a".to_owned(), ..ClosedTab::default() };
-        let whole = ClosedTab { whole: true, ..behind.clone() };
+    fn reload_offers_the_autosave_if_the_address_is_outdated() {
+        let outdated = ClosedTab { address: "v2.1.a".to_owned(), ..ClosedTab::default() };
+        let complete = ClosedTab { whole: true, ..outdated.clone() };
         let found =
-            |left_state: ClosedTab| find_closed_tabs(&[left("1", 5, left_state)], &BTreeSet::new(), "v2.1.a", 6).0;
-        assert!(matches!(found(behind), Recovery::Offer(_)));
-        assert_eq!(found(whole), Recovery::Same("1".to_owned()));
+            |tab: ClosedTab| find_closed_tabs(&[left("1", 5, tab)], &BTreeSet::new(), "v2.1.a", 6).0;
+        assert!(matches!(found(outdated), Recovery::Offer(_)));
+        assert_eq!(found(complete), Recovery::Same("1".to_owned()));
     }
 
     #[test]
@@ -318,14 +311,14 @@ mod tests {
         let now = 100 * CLOSED_TAB_TTL_MS;
         let mut entries: Vec<_> = (0..7).map(|n| left(&n.to_string(), now - 1_000 * n, ClosedTab::default())).collect();
         entries.push(entry("saved", "Mine", 0));
-        let (_, old) = find_closed_tabs(&entries, &BTreeSet::new(), "", now);
-        assert_eq!(old, ["5", "6"]);
-        let (_, old) = find_closed_tabs(
+        let (_, expired) = find_closed_tabs(&entries, &BTreeSet::new(), "", now);
+        assert_eq!(expired, ["5", "6"]);
+        let (_, expired) = find_closed_tabs(
             &[left("1", now - CLOSED_TAB_TTL_MS - 1, ClosedTab::default())],
             &BTreeSet::new(),
             "",
             now,
         );
-        assert_eq!(old, ["1"]);
+        assert_eq!(expired, ["1"]);
     }
 }

@@ -1,4 +1,4 @@
-//! The properties of every component: the frame, the choices, and the callback for commands.
+//! The properties shared by all components: the frame, the UI state and the callback for commands.
 
 use super::command::Command;
 use super::tiles::Tiles;
@@ -9,38 +9,38 @@ use switchyard_picture::text::Text;
 use switchyard_picture::wording::vocabulary::Vocabulary;
 use yew::{Callback, Properties};
 
-/// What every part of the page is a function of, and where its commands go.
+/// The state from which components render, and the callback that receives their commands.
 #[derive(Clone, PartialEq, Properties)]
 pub struct Scene {
-    /// The moment.
+    /// The simulation state being displayed.
     pub frame: Frame,
-    /// The person's choices.
+    /// The UI state.
     pub ui: Rc<Ui>,
-    /// The knob, and what it compares.
+    /// The scenario's adjustable parameter (knob) and the outcomes that it compares.
     pub knob_comparison: super::knob::KnobComparison,
-    /// Commands go up here.
+    /// The callback that sends commands to the root component.
     pub emit: Callback<Command>,
-    /// Where many workers stand, for the painter.
+    /// The positions of the worker map's tiles, shared with the message painter.
     pub tiles: Tiles,
 }
 
 impl Scene {
-    /// The words of `text` in the page's language.
+    /// Returns `text` in the page's language.
     pub fn translate(&self, text: Text) -> &'static str {
         self.ui.lang.translate(text)
     }
 
-    /// The words of `text` with values in their places.
+    /// Returns the translation of `text` with its placeholders replaced by `values`.
     pub fn fill(&self, text: Text, values: &[&str]) -> String {
         self.ui.lang.fill(text, values)
     }
 
-    /// The words of the protocol that runs.
+    /// Returns the terminology of the running consensus protocol.
     pub fn vocabulary(&self) -> Vocabulary {
         Vocabulary::of(&self.frame.view, self.ui.lang)
     }
 
-    /// A callback that sends `command`, whatever the event.
+    /// Returns a callback that ignores its event and sends `command`.
     pub fn on<E>(&self, command: Command) -> Callback<E> {
         self.emit.reform(move |_| command.clone())
     }
@@ -51,7 +51,7 @@ impl Scene {
     }
 }
 
-/// A callback that passes on what `read` finds in an event, and nothing when it finds nothing.
+/// Returns a callback that maps each event with `read` and forwards the `Some` results to `emit`.
 pub fn filter_callback<E: 'static, T: 'static>(
     emit: &Callback<T>,
     read: impl Fn(E) -> Option<T> + 'static,

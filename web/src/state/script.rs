@@ -1,7 +1,6 @@
 //! The state of the script editor, and the requests that change it.
 //!
-//! The script in force is the scenario's, so links, undo and races need nothing of this. The editor's source differs from it
-//! only while it has a fault, or waits for the interpreter.
+//! The active script is stored in the scenario, so links, undo and races do not depend on this state. The editor's source differs from it only while the source has an error or the interpreter is loading.
 
 use super::draft::Draft;
 use super::exercise::ActiveExercise;
@@ -11,66 +10,65 @@ use switchyard::scenario::Scenario;
 use switchyard::script::{Fault, Role};
 use switchyard_picture::script::scripted_role;
 
-/// The editor, while it is open.
+/// The state of the open script editor.
 #[derive(Clone, Debug, PartialEq)]
 pub struct EditorState {
-    /// What the script decides.
+    /// The kind of policy that the script implements.
     pub role: Role,
     /// The text at the last pause in typing.
     pub source: Rc<str>,
-    /// What came of it.
+    /// The result of trying `source`.
     pub status: Status,
 }
 
-/// What came of a source.
+/// The result of trying a script's source.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Status {
-    /// It is tried when the interpreter is there.
+    /// The source will be tried once the interpreter has loaded.
     Untried,
-    /// It is in force.
+    /// The source is the active script.
     Running,
-    /// It does not work, and the version before it is in force.
+    /// The source has an error, and the previous version remains active.
     Faulty(Fault),
 }
 
 impl EditorState {
-    /// The editor of a run that has a script, or of an exercise that asks for one.
-    pub fn of(scenario: &Scenario, task: Option<&ActiveExercise>) -> Option<Self> {
-        match task {
-            Some(task) => Self::of_exercise(scenario, task),
+    /// Returns the editor state for a coding exercise or for a run that has a script.
+    /*>>for_run*/ pub fn of(scenario: &Scenario, exercise: Option<&ActiveExercise>) -> Option<Self> {
+        match exercise {
+            Some(exercise) => Self::of_exercise(scenario, exercise),
             None => scripted_role(scenario).map(|role| Self::of_role(scenario, role)),
         }
     }
 
-    /// The editor with the role's draft, unless the scenario has another script than it was typed over. Else with that script, or
-    /// with the role's first example.
-    pub fn of_role(scenario: &Scenario, role: Role) -> Self {
+    /// Returns the editor state with the draft for `role`, unless the scenario's script differs from the draft's base. Falls back to that script, and then to the role's first example.
+    /*>>for_role*/ pub fn of_role(scenario: &Scenario, role: Role) -> Self {
         let script = scenario.policies.script(role).map(|script| script.source());
-        let fits = |draft: &Draft| script.is_none_or(|script| script == draft.base && script != draft.text);
-        match (Draft::find(role.key(), fits), script) {
+        let is_applicable = |draft: &Draft| script.is_none_or(|script| script == draft.base && script != draft.text);
+        match (Draft::find(role.key(), is_applicable), script) {
             (Some(draft), _) => Self::untried(role, &draft.text),
             (None, Some(script)) => Self { role, source: script.into(), status: Status::Running },
             (None, None) => Self::untried(role, role.examples().next().map_or("", |example| example.source)),
         }
     }
 
-    /// The editor with a source that is not in force yet.
+    /// Returns the editor state for a source that has not been applied yet.
     pub fn untried(role: Role, source: &str) -> Self {
         Self { role, source: source.into(), status: Status::Untried }
     }
 
-    /// At the start of an exercise, the student goes on with what the browser has kept.
-    fn of_exercise(scenario: &Scenario, task: &ActiveExercise) -> Option<Self> {
-        let coding = task.assignment.coding()?;
-        if scenario != task.scenario() {
+    /// Returns the editor state for a coding exercise. At its start, the student's stored source is restored.
+    /*>>for_exercise*/ fn of_exercise(scenario: &Scenario, exercise: &ActiveExercise) -> Option<Self> {
+        let coding = exercise.assignment.coding()?;
+        if scenario != exercise.scenario() {
             return Some(Self::of_role(scenario, coding.role()));
         }
         // Released versions kept the bare text under the key itself.
-        let kept = Draft::find(&task.draft_key(), |_| true)
+        let stored = Draft::find(&exercise.draft_key(), |_| true)
             .map(|draft| draft.text)
-            .or_else(|| browser::load(&task.draft_key()))
+            .or_else(|| browser::load(&exercise.draft_key()))
             .or_else(address::solution);
-        let source = kept.unwrap_or_else(|| coding.start().source().to_owned());
+        let source = stored.unwrap_or_else(|| coding.start().source().to_owned());
         Some(Self::untried(coding.role(), &source))
     }
 }
@@ -78,13 +76,13 @@ impl EditorState {
 /// A request about the script.
 #[derive(Clone, PartialEq)]
 pub enum ScriptRequest {
-    /// Opens the editor on this run, or on a sample where the role decides nothing in it.
+    /// Opens the editor on this run, or on a sample scenario if the role has no effect in this run.
     Open(Role),
     /// Opens the editor on the role's sample.
     Sample(Role),
-    /// Closes the editor; the script stays in force.
+    /// Closes the editor. The script remains active.
     Close,
-    /// Puts this source in force, if it works.
+    /// Applies the given source if it has no errors.
     Try(Rc<str>),
     /// Gives a parameter a value.
     SetParam(String, f64),

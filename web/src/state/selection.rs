@@ -1,8 +1,6 @@
 //! The selection, which all views share.
 //!
-//! Whatever a view draws says what it is about, in its `data-about` attribute: a word for each thing, as [`about_attribute`] spells
-//! it. The selection is one rule of style for these words. So a view marks what is selected without being drawn anew, and
-//! a new view takes part by saying what its marks are about.
+//! Each element lists its subjects in a `data-about` attribute, with one token per subject as returned by [`about_attribute`]. The selection is applied as CSS rules that match these tokens. Views therefore highlight it without re-rendering, and a new view only needs to set the attribute.
 
 use switchyard::ids::{ContainerId, NodeId, ReplicaId, Seq, ServiceId, TaskId};
 use switchyard::trace::{Event, Site};
@@ -10,54 +8,54 @@ use switchyard::view::EntryView;
 use switchyard_picture::timeline;
 use switchyard_picture::wording::container::service_of;
 
-/// What is selected.
+/// The selected item and the selected event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Selection {
-    /// What the inspector looks at.
+    /// The item shown in the inspector.
     pub selected: Selected,
     /// The event that was picked.
     pub event: Option<Seq>,
 }
 
 impl Selection {
-    /// True when a mark about these things is selected.
-    pub fn matches_about(&self, words: &str) -> bool {
-        self.words().any(|word| words.split(' ').any(|other| other == word))
+    /// Returns whether the `data-about` value `tokens` names something that is selected.
+    pub fn matches_about(&self, tokens: &str) -> bool {
+        self.words().any(|token| tokens.split(' ').any(|other| other == token))
     }
 
-    /// The style of everything that is about what is selected.
+    /// Returns the CSS rules that highlight every element related to the selection.
     pub fn style(&self) -> String {
         const OUTLINED: [&str; 7] = [".chip", ".first", ".run", ".crate", ".pod", ".cell", ".reign"];
         const HIGHLIGHTED: [&str; 6] = [".event", "tr", ".who", ".lane", ".gantt-names span", ".spacetime-names span"];
         let mut style = String::new();
-        for word in self.words() {
-            let all = |families: &[&str]| {
-                let each = families.iter().map(|family| format!("{family}[data-about~=\"{word}\"]"));
-                each.collect::<Vec<_>>().join(",")
+        for token in self.words() {
+            let selector_list = |selectors: &[&str]| {
+                let matching = selectors.iter().map(|selector| format!("{selector}[data-about~=\"{token}\"]"));
+                matching.collect::<Vec<_>>().join(",")
             };
             style.push_str(&format!(
                 "{}{{outline:2px solid var(--accent)!important;outline-offset:1px}}",
-                all(&OUTLINED)
+                selector_list(&OUTLINED)
             ));
-            style.push_str(&format!("{}{{background:var(--accent-wash)}}", all(&HIGHLIGHTED)));
-            style.push_str(&format!("{}{{stroke:var(--ink);stroke-width:2}}", all(&[".span"])));
+            style.push_str(&format!("{}{{background:var(--accent-wash)}}", selector_list(&HIGHLIGHTED)));
+            style.push_str(&format!("{}{{stroke:var(--ink);stroke-width:2}}", selector_list(&[".span"])));
         }
         style
     }
 
-    /// The words of what is selected.
-    fn words(&self) -> impl Iterator<Item = String> {
+    /// Returns the `data-about` tokens of the selection.
+    /*>>tokens*/ fn words(&self) -> impl Iterator<Item = String> {
         let event = self.event.map(|event| format!("event-{}", event.0));
         word(self.selected).into_iter().chain(event)
     }
 }
 
-/// The word for a subject, for a `data-about` attribute; the whole system has none.
+/// Returns the `data-about` token for `subject`, or `None` for the whole system.
 pub fn about_attribute(subject: Selected) -> Option<String> {
     word(subject)
 }
 
-fn word(subject: Selected) -> Option<String> {
+/*>>subject_token*/ fn word(subject: Selected) -> Option<String> {
     Some(match subject {
         Selected::System => return None,
         Selected::Gateway => "gateway".to_owned(),
@@ -70,10 +68,10 @@ fn word(subject: Selected) -> Option<String> {
     })
 }
 
-/// The subject of a word.
-pub fn parse_about(word: &str) -> Option<Selected> {
-    let Some((kind, number)) = word.split_once('-') else {
-        return match word {
+/// Parses a `data-about` token into its subject.
+pub fn parse_about(token: &str) -> Option<Selected> {
+    let Some((kind, number)) = token.split_once('-') else {
+        return match token {
             "gateway" => Some(Selected::Gateway),
             "ledger" => Some(Selected::Control),
             _ => None,
@@ -90,9 +88,9 @@ pub fn parse_about(word: &str) -> Option<Selected> {
     })
 }
 
-/// Everything that an event is about.
+/// Returns the `data-about` value that lists `event` and all its subjects.
 pub fn about_event(event: &Event) -> String {
-    let place = match event.site {
+    let site = match event.site {
         Site::Client(_) => None,
         Site::Gateway => Some(Selected::Gateway),
         Site::Control(id) => Some(Selected::Replica(id)),
@@ -104,14 +102,14 @@ pub fn about_event(event: &Event) -> String {
         event.kind.container().map(Selected::Container),
         service_of(&event.kind).map(Selected::Service),
         node,
-        place.filter(|place| Some(*place) != node),
+        site.filter(|site| Some(*site) != node),
     ];
-    let mut words = vec![format!("event-{}", event.seq.0)];
-    words.extend(subjects.into_iter().flatten().filter_map(word));
-    words.join(" ")
+    let mut tokens = vec![format!("event-{}", event.seq.0)];
+    tokens.extend(subjects.into_iter().flatten().filter_map(word));
+    tokens.join(" ")
 }
 
-/// Everything that an entry of a log is about, most telling first.
+/// Returns the `data-about` value that lists a log entry's subjects, most relevant first.
 pub fn about_entry(entry: &EntryView) -> String {
     let subjects = [
         entry.task.map(Selected::Task),
@@ -122,15 +120,15 @@ pub fn about_entry(entry: &EntryView) -> String {
     subjects.into_iter().flatten().filter_map(word).collect::<Vec<_>>().join(" ")
 }
 
-/// What the inspector looks at.
+/// An item that the inspector can show.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Selected {
     /// The system as a whole.
     #[default]
     System,
-    /// Where tasks enter.
+    /// The gateway, through which tasks enter the system.
     Gateway,
-    /// Ledger and dispatcher.
+    /// The control plane's task ledger and dispatcher.
     Control,
     /// One node of a replicated control plane.
     Replica(ReplicaId),
@@ -140,7 +138,7 @@ pub enum Selected {
     Task(TaskId),
     /// A service.
     Service(ServiceId),
-    /// One of its containers.
+    /// A container of a service.
     Container(ContainerId),
 }
 
@@ -150,9 +148,9 @@ mod tests {
     use switchyard::ids::{NodeId, TaskId};
 
     #[test]
-    fn words_lead_back_to_their_subjects() {
+    fn about_tokens_round_trip() {
         for subject in [Selected::Gateway, Selected::Control, Selected::Worker(NodeId(12)), Selected::Task(TaskId(7))] {
-            assert_eq!(about_attribute(subject).and_then(|word| parse_about(&word)), Some(subject));
+            assert_eq!(about_attribute(subject).and_then(|token| parse_about(&token)), Some(subject));
         }
         assert_eq!(parse_about("event-3"), None);
         assert_eq!(parse_about("nothing"), None);
@@ -160,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn a_selection_touches_what_says_the_same_word_and_nothing_longer() {
+    fn selection_matches_whole_tokens_only() {
         let selection = Selection { selected: Selected::Task(TaskId(1)), event: Some(Seq(4)) };
         assert!(selection.matches_about("event-9 task-1"));
         assert!(selection.matches_about("event-4"));

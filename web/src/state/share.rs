@@ -1,4 +1,4 @@
-//! Links: from a run to the fragment of an address, and back.
+//! Share links: encodes a run as a URL fragment and decodes it again.
 
 use super::builder::BuilderState;
 use super::jobs::JobTable;
@@ -15,22 +15,22 @@ use switchyard_picture::player::Player;
 use switchyard_picture::share::{OpenedLink, ViewRequest, encode, read};
 use switchyard_picture::text::{Lang, Text};
 
-/// The fragment that reproduces the run with its branches, its moment, its race and what is looked at.
+/// Returns the URL fragment that reproduces the run with its branches, current time, race and view.
 pub fn fragment_of(player: &Player, ui: &Ui) -> String {
     encode(link_of(&player.session().borrow(), ui), player)
 }
 
-/// What the fragment carries.
+/// Returns the link data for the session and UI state.
 pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
-    let mut shared = RunLink::of(session);
-    let link = &mut shared.link;
+    let mut run_link = RunLink::of(session);
+    let link = &mut run_link.link;
     if let Some(race) = &ui.race {
         link.lanes = race.lane_choices.iter().map(|choice| choice.policies.clone()).collect();
         if race.lane_choices.iter().any(|choice| !choice.overrides.is_empty()) {
             link.lane_sets = race.lane_choices.iter().map(|choice| choice.overrides.clone()).collect();
         }
     }
-    let words = [
+    let view_params = [
         ("tab", Some(ui.tab.key().to_owned()).filter(|_| ui.tab != Tab::default())),
         ("stage", ui.prefers_picture.map(|picture| if picture { "subject" } else { "cluster" }.to_owned())),
         ("on", about_attribute(ui.selected)),
@@ -41,63 +41,63 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
         ("jobs", ui.jobs.as_ref().map(|jobs| jobs.settings.to_link_word())),
         ("practice", ui.jobs.as_ref().and_then(|jobs| Some(jobs.practice.as_ref()?.seed.to_string()))),
     ];
-    link.view = words.into_iter().filter_map(|(key, word)| Some((key.to_owned(), word?))).collect();
-    shared
+    link.view = view_params.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value?))).collect();
+    run_link
 }
 
-/// What a fragment leads to.
+/// The run and UI state restored from a link.
 pub struct LoadedLink {
-    /// The run, paused at its moment.
+    /// The run, paused at the link's time.
     pub player: Player,
-    /// What there is to say about it: it did not come out as it was shared.
-    pub departure: Option<(Departure, String)>,
-    /// What was shown of it; of everything else the defaults.
+    /// The point at which the replay diverged from the shared run, if it did, and the engine version that made the link.
+    /*>>divergence*/ pub departure: Option<(Departure, String)>,
+    /// The UI state stored in the link, with defaults for everything else.
     pub ui: Ui,
 }
 
 impl LoadedLink {
-    /// The same in words.
+    /// Returns a warning banner if the replay diverged from the shared run.
     pub fn banner(&self, lang: Lang) -> Option<Banner> {
-        self.departure.as_ref().map(|departed| departure_banner(lang, departed))
+        self.departure.as_ref().map(|divergence| departure_banner(lang, divergence))
     }
 }
 
-/// The banner for a run that did not come out as it was shared.
-pub fn departure_banner(lang: Lang, (departure, engine): &(Departure, String)) -> Banner {
-    let equal = departure.equal.to_string();
-    let until = departure.until.map_or_else(|| format!("#{equal}"), |until| until.to_string());
-    Banner::error(lang.translate(Text::LinkOther).to_owned(), lang.fill(Text::LinkParts, &[&until, &equal, engine]))
+/// Returns the banner for a replay that diverged from the shared run.
+/*>>divergence_banner*/ pub fn departure_banner(lang: Lang, (divergence, engine): &(Departure, String)) -> Banner {
+    let matching_events = divergence.equal.to_string();
+    let until = divergence.until.map_or_else(|| format!("#{matching_events}"), |until| until.to_string());
+    Banner::error(lang.translate(Text::LinkOther).to_owned(), lang.fill(Text::LinkParts, &[&until, &matching_events, engine]))
 }
 
-/// The run that a fragment describes.
+/// Restores the run that `fragment` encodes.
 ///
 /// # Errors
-/// Why the link cannot be opened, in words.
+/// Returns an error message if the link cannot be decoded or opened.
 pub fn open_fragment(fragment: &str) -> Result<LoadedLink, String> {
     let OpenedLink { player, divergence, view_request } = read(fragment)?;
     Ok(LoadedLink { ui: ui_for(view_request, &player), player, departure: divergence })
 }
 
-/// The choices that a link or the address of a figure stands for; of everything else the defaults.
-pub fn ui_for(shown: ViewRequest, player: &Player) -> Ui {
+/// Returns the UI state requested by a link or an embedded figure's URL, with defaults for everything else.
+pub fn ui_for(request: ViewRequest, player: &Player) -> Ui {
     let session = player.session().borrow();
-    let word = |key: &str| shown.params.get(key).map(String::as_str);
-    let tab = word("tab").and_then(Tab::from_key);
+    let param = |key: &str| request.params.get(key).map(String::as_str);
+    let tab = param("tab").and_then(Tab::from_key);
     let mut ui = Ui {
         tab: tab.unwrap_or_else(|| panel::initial_tab(Tab::default(), &session)),
-        selected: word("on").and_then(parse_about).unwrap_or_default(),
-        prefers_picture: word("stage").filter(|_| shown.embed.is_none()).map(|word| word == "subject"),
-        selected_event: word("event").and_then(|word| word.parse().ok()).map(Seq),
-        presentation: word("present").map(|word| Presentation { dark: word == "dark", blank: false }),
-        jobs: word("jobs").and_then(|rules| JobTable::of_config(session.config(), rules, word("practice"))),
-        knob: word("knob").and_then(|word| KnobState::of_link_token(word, session.config())),
-        builder: word("build")
-            .filter(|_| shown.embed.is_none())
-            .map(|word| BuilderState::of_link_word(word, &session, player.run_id())),
-        race: shown.lanes.map(Race::of),
+        selected: param("on").and_then(parse_about).unwrap_or_default(),
+        prefers_picture: param("stage").filter(|_| request.embed.is_none()).map(|value| value == "subject"),
+        selected_event: param("event").and_then(|value| value.parse().ok()).map(Seq),
+        presentation: param("present").map(|value| Presentation { dark: value == "dark", blank: false }),
+        jobs: param("jobs").and_then(|rules| JobTable::of_config(session.config(), rules, param("practice"))),
+        knob: param("knob").and_then(|value| KnobState::of_link_token(value, session.config())),
+        builder: param("build")
+            .filter(|_| request.embed.is_none())
+            .map(|value| BuilderState::of_link_word(value, &session, player.run_id())),
+        race: request.lanes.map(Race::of),
         ..Ui::default()
     };
-    if let Some(embed) = shown.embed {
+    if let Some(embed) = request.embed {
         ui.tab = embed.panel.unwrap_or_else(|| panel::initial_tab(ui.tab, &session));
         ui.embed = Some(embed);
         ui.presentation = None;
@@ -120,7 +120,7 @@ mod tests {
     use switchyard_picture::speed::Speed;
 
     #[test]
-    fn a_link_opens_the_same_moment_of_the_same_run() {
+    fn link_restores_the_run_and_its_time() {
         let mut player = Player::new(library::builtin(0).unwrap()).unwrap();
         player.seek(Time(4_000_000));
         let node = player.view().workers[0].name.clone();
@@ -132,10 +132,10 @@ mod tests {
             selected_event: Some(Seq(40)),
             ..Ui::default()
         };
-        let shared = open_fragment(&fragment_of(&player, &ui)).unwrap();
-        assert!(shared.departure.is_none());
-        assert_eq!(&shared.ui, &ui);
-        assert_eq!(shared.player.view(), player.view());
+        let loaded = open_fragment(&fragment_of(&player, &ui)).unwrap();
+        assert!(loaded.departure.is_none());
+        assert_eq!(&loaded.ui, &ui);
+        assert_eq!(loaded.player.view(), player.view());
     }
 
     #[test]
@@ -147,59 +147,59 @@ mod tests {
         jobs.change(jobs::JobsRequest::Practice(crate::state::practice::PracticeRequest::Begin(7, true)));
         let mut player = Player::new(jobs.config()).unwrap();
         player.seek(Time::NEVER);
-        let shown = open_fragment(&fragment_of(&player, &Ui { jobs: Some(jobs.clone()), ..Ui::default() })).unwrap().ui;
-        assert_eq!(shown.jobs, Some(JobTable { rows_before_practice: None, ..jobs }));
+        let loaded_ui = open_fragment(&fragment_of(&player, &Ui { jobs: Some(jobs.clone()), ..Ui::default() })).unwrap().ui;
+        assert_eq!(loaded_ui.jobs, Some(JobTable { rows_before_practice: None, ..jobs }));
     }
 
     #[test]
     fn a_figure_opens_on_the_panel_that_it_asks_for() {
-        let wanted = embed::EmbedOptions::read(|key| (key == "views").then(|| "stage,lanes".to_owned())).unwrap();
-        let (player, shown) = wanted.open().unwrap();
-        let ui = ui_for(shown, &player);
+        let options = embed::EmbedOptions::read(|key| (key == "views").then(|| "stage,lanes".to_owned())).unwrap();
+        let (player, request) = options.open().unwrap();
+        let ui = ui_for(request, &player);
         assert_eq!(ui.tab, Tab::Lanes);
-        assert_eq!(ui.embed, Some(wanted.embed));
+        assert_eq!(ui.embed, Some(options.embed));
     }
 
     #[test]
     fn a_link_keeps_the_knob_if_that_leads_to_its_run() {
         let index = library::builtins().position(|(key, _)| key == "metastable");
-        let turned = KnobState::new(library::builtin(index.unwrap()).unwrap(), index, 1);
-        let player = Player::new(turned.chosen_scenario(&turned.knob(Lang::En).unwrap()).unwrap().unwrap()).unwrap();
-        for (choice, kept) in [(1, Some("metastable/1")), (2, None), (99, None)] {
-            let ui = Ui { knob: Some(KnobState { choice, ..turned.clone() }), ..Ui::default() };
-            let shown = open_fragment(&fragment_of(&player, &ui)).unwrap().ui;
-            assert_eq!(shown.knob.and_then(|turned| turned.link_token()).as_deref(), kept);
+        let knob = KnobState::new(library::builtin(index.unwrap()).unwrap(), index, 1);
+        let player = Player::new(knob.chosen_scenario(&knob.knob(Lang::En).unwrap()).unwrap().unwrap()).unwrap();
+        for (choice, expected) in [(1, Some("metastable/1")), (2, None), (99, None)] {
+            let ui = Ui { knob: Some(KnobState { choice, ..knob.clone() }), ..Ui::default() };
+            let loaded_ui = open_fragment(&fragment_of(&player, &ui)).unwrap().ui;
+            assert_eq!(loaded_ui.knob.and_then(|knob| knob.link_token()).as_deref(), expected);
         }
     }
 
     #[test]
-    fn a_link_brings_its_stops() {
+    fn link_restores_breakpoints_and_speed() {
         let mut player = Player::new(library::builtin(0).unwrap()).unwrap();
-        for sentence in ["two leaders", "queue of w1 > 3"] {
-            player.stop_when(sentence).unwrap();
+        for condition in ["two leaders", "queue of w1 > 3"] {
+            player.stop_when(condition).unwrap();
         }
         player.set_speed(Speed::at(2));
-        let mut shared = open_fragment(&fragment_of(&player, &Ui::default())).unwrap();
-        assert_eq!(shared.player.frame().chosen_speed, Speed::at(2));
-        assert_eq!(shared.player.frame().stop_conditions, ["two leaders", "queue of w1 > 3"]);
+        let mut loaded = open_fragment(&fragment_of(&player, &Ui::default())).unwrap();
+        assert_eq!(loaded.player.frame().chosen_speed, Speed::at(2));
+        assert_eq!(loaded.player.frame().stop_conditions, ["two leaders", "queue of w1 > 3"]);
     }
 
     #[test]
     fn a_link_opens_the_same_race() {
         let player = Player::new(library::builtin(0).unwrap()).unwrap();
-        let own = LaneChoice::of(player.session().borrow().scenario());
-        let mut other = own.clone();
+        let original = LaneChoice::of(player.session().borrow().scenario());
+        let mut other = original.clone();
         other.policies.queue = switchyard::policy::Policy::new("sjf").unwrap();
-        let race = Race::of(vec![own, other]);
-        let racing = |race: &Race| fragment_of(&player, &Ui { race: Some(race.clone()), ..Ui::default() });
-        assert_eq!(open_fragment(&racing(&race)).unwrap().ui.race, Some(race));
-        let alone = Race::of(vec![LaneChoice::of(player.session().borrow().scenario())]);
-        let refused = open_fragment(&racing(&alone)).err();
+        let race = Race::of(vec![original, other]);
+        let race_fragment = |race: &Race| fragment_of(&player, &Ui { race: Some(race.clone()), ..Ui::default() });
+        assert_eq!(open_fragment(&race_fragment(&race)).unwrap().ui.race, Some(race));
+        let single_lane = Race::of(vec![LaneChoice::of(player.session().borrow().scenario())]);
+        let refused = open_fragment(&race_fragment(&single_lane)).err();
         assert_eq!(refused.as_deref(), Some("a race has 2 to 6 lanes, not 1"));
     }
 
     #[test]
-    fn a_link_keeps_what_lanes_set_beside_policies() {
+    fn link_restores_lane_overrides() {
         let scenario = switchyard::builtin::scenario("node-pools").unwrap();
         let mut choices = LaneChoice::declared_in(&scenario);
         choices.remove(1);
@@ -209,12 +209,12 @@ mod tests {
         assert_eq!(open_fragment(&fragment).unwrap().ui.race, race);
         let link = link::decode(&fragment).unwrap();
         let names: Vec<_> =
-            switchyard::race::of_link(&link.lanes, &link.lane_sets).into_iter().map(|it| it.name).collect();
+            switchyard::race::of_link(&link.lanes, &link.lane_sets).into_iter().map(|lane| lane.name).collect();
         assert_eq!(names, ["as-is", "target=55", "target=85", "unneeded=10m"]);
     }
 
     #[test]
-    fn a_link_cut_in_half_says_so() {
+    fn truncated_link_is_rejected() {
         let player = Player::new(library::builtin(0).unwrap()).unwrap();
         let fragment = fragment_of(&player, &Ui::default());
         assert!(open_fragment(&fragment[..fragment.len() / 2]).is_err());
@@ -222,15 +222,15 @@ mod tests {
     }
 
     #[test]
-    fn a_run_that_comes_out_otherwise_says_from_where_on() {
+    fn diverging_replay_reports_the_divergence_point() {
         let mut player = Player::new(library::builtin(0).unwrap()).unwrap();
         player.seek(Time(20_000_000));
         let mut link = link::decode(&fragment_of(&player, &Ui::default())).unwrap();
         link.fingerprint = Some(1);
         link.marks[3].hash ^= 1;
-        let shared = open_fragment(&link.encode()).unwrap();
-        let detail = shared.banner(Lang::En).unwrap().detail;
-        let equal = link.marks[2].seq.0 + 1;
-        assert!(detail.contains(&format!("{equal} events")), "{detail}");
+        let loaded = open_fragment(&link.encode()).unwrap();
+        let detail = loaded.banner(Lang::En).unwrap().detail;
+        let matching_events = link.marks[2].seq.0 + 1;
+        assert!(detail.contains(&format!("{matching_events} events")), "{detail}");
     }
 }

@@ -7,19 +7,19 @@ use switchyard_picture::frame::StageSide;
 use switchyard_picture::layout::geometry::{Point, Rect};
 use yew::Callback;
 
-/// Shared between the map and the painter. It is the same one as long as the page is there.
+/// Tile positions shared between the worker map and the message painter. One instance lives as long as the page.
 #[derive(Clone, Default)]
 pub struct Tiles {
-    /// Of each stage.
+    /// The layouts of the main stage and of the compared branch's stage, in that order.
     layouts: [Rc<RefCell<TileLayout>>; 2],
-    moved: Callback<()>,
+    /*>>on_change*/ moved: Callback<()>,
 }
 
 #[derive(Default, PartialEq)]
 struct TileLayout {
-    /// By worker; `None` where none stands.
+    /// Tile centres, indexed by worker ID. Workers without a tile have `None`.
     centres: Vec<Option<[f32; 2]>>,
-    /// The size of what is in sight, and where it begins.
+    /// Width and height of the map's visible area, which starts at offset `scroll`.
     viewport: (f64, f64),
     scroll: (i32, i32),
 }
@@ -31,12 +31,12 @@ impl PartialEq for Tiles {
 }
 
 impl Tiles {
-    /// None yet; `moved` is called whenever they stand elsewhere.
-    pub fn new(moved: Callback<()>) -> Self {
-        Self { layouts: Default::default(), moved }
+    /// Creates an empty layout. `on_change` is called whenever the tile positions change.
+    pub fn new(on_change: Callback<()>) -> Self {
+        Self { layouts: Default::default(), moved: on_change }
     }
 
-    /// Takes down the middle of each worker's tile, the size of what is in sight of the map, and where it begins.
+    /// Records the centre of each worker's tile, the viewport size and the scroll offset.
     pub fn set_layout(
         &self,
         side: StageSide,
@@ -51,22 +51,22 @@ impl Tiles {
             }
             centres[id.index()] = Some(centre);
         }
-        let layouts = TileLayout { centres, viewport, scroll };
-        let known = &self.layouts[usize::from(side == StageSide::Compared)];
-        if *known.borrow() != layouts {
-            *known.borrow_mut() = layouts;
+        let layout = TileLayout { centres, viewport, scroll };
+        let current = &self.layouts[usize::from(side == StageSide::Compared)];
+        if *current.borrow() != layout {
+            *current.borrow_mut() = layout;
             self.moved.emit(());
         }
     }
 
-    /// Where a worker's tile is when the map is in sight in this box: at its edge when the tile is not in sight.
-    pub fn centre(&self, side: StageSide, id: NodeId, frame: Rect) -> Option<Point> {
-        let layouts = self.layouts[usize::from(side == StageSide::Compared)].borrow();
-        let [x, y] = layouts.centres.get(id.index()).copied()??;
-        let within = |centre: f32, scrolled: i32, room: f64| (f64::from(centre) - f64::from(scrolled)).clamp(0.0, room);
+    /// Returns the centre of a worker's tile for a map displayed in `bounds`, clamped to the edge if the tile is scrolled out of view.
+    pub fn centre(&self, side: StageSide, id: NodeId, bounds: Rect) -> Option<Point> {
+        let layout = self.layouts[usize::from(side == StageSide::Compared)].borrow();
+        let [x, y] = layout.centres.get(id.index()).copied()??;
+        let clamp = |centre: f32, scrolled: i32, viewport_size: f64| (f64::from(centre) - f64::from(scrolled)).clamp(0.0, viewport_size);
         Some(Point {
-            x: frame.x + within(x, layouts.scroll.0, layouts.viewport.0),
-            y: frame.y + within(y, layouts.scroll.1, layouts.viewport.1),
+            x: bounds.x + clamp(x, layout.scroll.0, layout.viewport.0),
+            y: bounds.y + clamp(y, layout.scroll.1, layout.viewport.1),
         })
     }
 }
@@ -76,28 +76,28 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_tile_out_of_sight_is_at_the_edge_and_one_that_is_not_there_is_nowhere() {
+    fn centre_clamps_hidden_tiles_and_is_none_for_missing_ones() {
         let tiles = Tiles::default();
-        let frame = Rect { x: 100.0, y: 50.0, width: 202.0, height: 102.0 };
+        let bounds = Rect { x: 100.0, y: 50.0, width: 202.0, height: 102.0 };
         tiles.set_layout(
             StageSide::Shown,
             [(NodeId(1), [10.0, 90.0]), (NodeId(2), [390.0, 10.0])].into_iter(),
             (200.0, 100.0),
             (0, 40),
         );
-        let at = |id| tiles.centre(StageSide::Shown, NodeId(id), frame).map(|point| (point.x, point.y));
+        let at = |id| tiles.centre(StageSide::Shown, NodeId(id), bounds).map(|point| (point.x, point.y));
         assert_eq!([at(0), at(1), at(2), at(3)], [None, Some((110.0, 100.0)), Some((300.0, 50.0)), None]);
     }
 
     #[test]
-    fn who_paints_is_told_when_tiles_stand_elsewhere_and_only_then() {
-        let told = Rc::new(RefCell::new(0));
-        let count = Rc::clone(&told);
+    fn callback_fires_only_when_the_layout_changes() {
+        let notifications = Rc::new(RefCell::new(0));
+        let count = Rc::clone(&notifications);
         let tiles = Tiles::new(Callback::from(move |()| *count.borrow_mut() += 1));
-        let lay = |x, down| {
-            tiles.set_layout(StageSide::Shown, [(NodeId(0), [x, 1.0])].into_iter(), (200.0, 100.0), (0, down))
+        let set_layout = |x, scroll_y| {
+            tiles.set_layout(StageSide::Shown, [(NodeId(0), [x, 1.0])].into_iter(), (200.0, 100.0), (0, scroll_y))
         };
-        [(1.0, 0), (1.0, 0), (1.0, 8), (2.0, 8), (2.0, 8)].into_iter().for_each(|(x, down)| lay(x, down));
-        assert_eq!(*told.borrow(), 3);
+        [(1.0, 0), (1.0, 0), (1.0, 8), (2.0, 8), (2.0, 8)].into_iter().for_each(|(x, scroll_y)| set_layout(x, scroll_y));
+        assert_eq!(*notifications.borrow(), 3);
     }
 }

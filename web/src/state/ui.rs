@@ -23,7 +23,7 @@ use switchyard_picture::text::{Lang, Text, scenario_title};
 use switchyard_picture::theme::Theme;
 use switchyard_picture::views::EmbedLayout;
 
-/// What a phone shows: there is room for one.
+/// The part of the page shown on a phone, which fits only one at a time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Pane {
     /// The stage.
@@ -36,7 +36,7 @@ pub enum Pane {
 }
 
 impl Pane {
-    /// How the `data-pane` attribute spells it.
+    /// Returns the value of the `data-pane` attribute.
     pub fn key(self) -> &'static str {
         match self {
             Self::Stage => "stage",
@@ -49,114 +49,114 @@ impl Pane {
 /// A message across the page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Banner {
-    /// What was done, or could not be.
+    /// A summary of what succeeded or failed.
     pub title: String,
-    /// Why, with its place.
+    /// The explanation, including the location of an error.
     pub detail: String,
     /// The path of the scenario field that an error is about, or empty.
     pub field: String,
-    /// True when nothing went wrong.
+    /// Whether this is a notice rather than an error.
     pub is_notice: bool,
-    /// True when it is about the table in [`Ui::column_mapping`], and leads to the choice of its columns.
+    /// Whether the banner concerns the table in [`Ui::column_mapping`] and links to the column dialog.
     pub offers_columns: bool,
 }
 
 impl Banner {
-    /// Something went wrong.
+    /// Creates an error banner.
     pub fn error(title: String, detail: String) -> Self {
         Self { title, detail, field: String::new(), is_notice: false, offers_columns: false }
     }
 
-    /// Something was done, and there is more to say about it than a note can hold.
+    /// Creates an informational banner, for a message too long for a transient note.
     pub fn notice(title: String, detail: String) -> Self {
         Self { title, detail, field: String::new(), is_notice: true, offers_columns: false }
     }
 }
 
-/// What lies over the page.
+/// The dialog that is open over the page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Dialog {
-    /// Nothing.
+    /// No dialog.
     #[default]
     None,
-    /// What can be done with the page.
+    /// The main menu.
     Menu,
-    /// How to use the page.
+    /// The help dialog.
     Help,
     /// The scenario as text.
     Editor,
     /// The branches.
     Branches,
-    /// What stops the run, and where to jump.
+    /// The breakpoints and jump targets.
     Breakpoints,
     /// Figures and data as files.
     Export,
-    /// What puts this run into another page.
+    /// The code for embedding this run in another page.
     Embed,
     /// The form that makes an exercise of this run.
     ExerciseMaker,
-    /// Every verb and every place to go to.
+    /// The command palette, with all actions and navigation targets.
     Palette,
-    /// Runs that the browser keeps.
+    /// The runs saved in the browser.
     SavedRuns,
-    /// The protocols and their mistakes.
+    /// The consensus protocols and their deliberately faulty variants.
     Protocols,
     /// The cluster that is shown, as a link or a file.
     Cluster,
     /// The runs and sweeps of a database.
     Database,
-    /// The headings of a table, and the columns that they are.
+    /// The mapping from an imported table's headings to columns.
     Columns,
-    /// What a new system starts from.
+    /// The templates for building a new system.
     Templates,
 }
 
-/// The choices of the person before the page.
+/// The state of the user interface, apart from the run itself.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Ui {
     /// The language.
     pub lang: Lang,
     /// Light or dark.
     pub theme: Theme,
-    /// What the inspector looks at.
+    /// The item shown in the inspector.
     pub selected: Selected,
-    /// What had the focus on the stage last: of the ring, and of the workers.
+    /// The last focused control node and the last focused worker on the stage, in that order.
     pub last_focused: [Option<Selected>; 2],
     /// The event that was picked.
     pub selected_event: Option<Seq>,
-    /// The event whose causes are shown: the one that was picked first, while the reader walks along them.
+    /// The event whose causes are shown. It stays the same while the user visits those causes.
     pub explained_event: Option<Seq>,
     /// The panel under the stage.
     pub tab: Tab,
-    /// What a phone shows, and the drawer of a low window.
+    /// The pane shown on a phone, or in the drawer of a short window.
     pub pane: Pane,
-    /// True when the panel in the drawer takes the whole stage.
+    /// Whether the panel in the drawer covers the whole stage.
     pub has_wide_panel: bool,
-    /// What lies over the page.
+    /// The open dialog.
     pub dialog: Dialog,
-    /// What went wrong last, until dismissed.
+    /// The latest error or notice, shown until dismissed.
     pub banner: Option<Banner>,
-    /// What is offered at the foot of the page.
+    /// The suggested action shown at the foot of the page.
     pub offer: Option<Offer>,
     /// A short note that goes away by itself.
     pub note: Option<String>,
-    /// The built-in scenario that runs; `None` for one of the reader's own.
+    /// Index of the running built-in scenario, or `None` for a custom one.
     pub builtin_index: Option<usize>,
-    /// How many workers it has, when it is the default one, at this or another size.
+    /// Number of workers if the default scenario is running, at its original or another size.
     pub scaled_workers: Option<u16>,
-    /// Whether the stage shows the picture of this scenario or the whole cluster, where the reader has chosen.
+    /// Whether the user chose the scenario's picture over the whole cluster, or `None` if they have not chosen.
     pub prefers_picture: Option<bool>,
-    /// The picture's knob, when it was turned.
+    /// The setting of the picture's knob (adjustable parameter), if the user has changed it.
     pub knob: Option<KnobState>,
-    /// True while a file is dragged over the page.
+    /// Whether a file is being dragged over the page.
     pub is_dragging_file: bool,
-    /// How the page is divided.
+    /// The page layout.
     pub layout: Layout,
-    /// What a figure in another page shows; `None` on the playground.
+    /// The layout when embedded as a figure in another page, or `None` in the standalone playground.
     pub embed: Option<EmbedLayout>,
-    /// The table of jobs that stands where the stage and the panels stood.
+    /// The job table, shown instead of the stage and panels.
     pub jobs: Option<JobTable>,
-    /// The Kubernetes cluster that stands there.
+    /// The Kubernetes cluster, shown instead of the stage and panels.
     pub cluster: Option<ClusterDump>,
     /// The database that was opened last.
     pub database: Option<OpenedDatabase>,
@@ -168,98 +168,96 @@ pub struct Ui {
     pub editor: Option<EditorState>,
     /// The builder, while it is open.
     pub builder: Option<BuilderState>,
-    /// The room, while the run is presented.
+    /// The presentation settings, while presentation mode is on.
     pub presentation: Option<Presentation>,
-    /// The race that stands where the stage and the panels stood.
+    /// The race (policy comparison), shown instead of the stage and panels.
     pub race: Option<Race>,
-    /// What jumps lead to.
+    /// The category of events that the jump actions seek to.
     pub jump_target: EventCategory,
-    /// The sentence that was not understood, and why.
+    /// A breakpoint condition that failed to parse, with the error.
     pub parse_error: Option<(String, ParseError)>,
 }
 
 impl Ui {
-    /// What is selected.
+    /// Returns the selected item and event.
     pub fn selection(&self) -> Selection {
         Selection { selected: self.selected, event: self.selected_event }
     }
 
-    /// Whether panels and inspector are shown: when they were asked for, and where what was shared needs them. The
-    /// script editor and the builder take their room.
+    /// Returns whether the panels and inspector are shown: on request, or when a selected event or open panel needs them. The script editor and the builder replace them.
     pub fn shows_details(&self) -> bool {
-        let is_asked = self.layout.shows_details || self.selected_event.is_some() || self.pane == Pane::Panel;
-        is_asked && self.editor.is_none() && self.builder.is_none()
+        let is_requested = self.layout.shows_details || self.selected_event.is_some() || self.pane == Pane::Panel;
+        is_requested && self.editor.is_none() && self.builder.is_none()
     }
 
-    /// Whether the timeline grows with the run. The opening scenario is about what the reader does, seconds apart, and has no
-    /// result to go to.
+    /// Returns whether the timeline grows with the run. That suits the introductory scenario, which is about user actions seconds apart and has no final result to seek to.
     pub fn has_growing_timeline(&self) -> bool {
         self.is_opening() && self.embed.is_none() && !self.shows_details() && self.presentation.is_none()
     }
 
-    /// Whether the run is computed ahead. Its marks and result would give away what a figure, an exercise or a lecture asks.
+    /// Returns whether the run is computed ahead of playback. Timeline marks and the result would spoil the question posed by a figure, exercise or lecture.
     pub fn looks_ahead(&self) -> bool {
-        let is_asking = self.embed.is_some() || self.exercise.is_some() || self.presentation.is_some();
+        let may_pose_question = self.embed.is_some() || self.exercise.is_some() || self.presentation.is_some();
         let is_hidden = self.cluster.is_some() || self.jobs.is_some();
-        !(is_asking || is_hidden || self.editor.is_some() || self.is_opening())
+        !(may_pose_question || is_hidden || self.editor.is_some() || self.is_opening())
     }
 
-    /// True while the opening scenario is watched.
-    fn is_opening(&self) -> bool {
+    /// Returns whether the introductory scenario is shown, outside the builder.
+    /*>>is_intro_scenario*/ fn is_opening(&self) -> bool {
         self.builtin_index == Some(0) && self.builder.is_none()
     }
 
-    /// The index of the built-in scenario that runs, also with its knob turned.
+    /// Returns the index of the running built-in scenario, even if its knob has been changed.
     pub fn base_builtin_index(&self) -> Option<usize> {
-        self.builtin_index.or(self.knob.as_ref().and_then(|turned| turned.builtin_index))
+        self.builtin_index.or(self.knob.as_ref().and_then(|knob| knob.builtin_index))
     }
 
-    /// The key of that scenario.
+    /// Returns the key of the running built-in scenario, even if its knob has been changed.
     pub fn base_builtin_key(&self) -> Option<&'static str> {
         Some(library::builtins().nth(self.base_builtin_index()?)?.0)
     }
 
-    /// What the scenario that runs is called.
+    /// Returns the localised title of the current scenario.
     pub fn title(&self, frame: &Frame) -> String {
         let lang = self.lang;
         let session = frame.session();
-        let own = Some(session.scenario().title.as_str()).filter(|own| !own.is_empty());
+        let title = Some(session.scenario().title.as_str()).filter(|title| !title.is_empty());
         (self.cluster.as_ref().map(|_| lang.translate(Text::ClusterTitle)))
             .or_else(|| self.exercise.as_ref()?.title(lang))
             .or_else(|| self.editor.as_ref().map(|_| lang.translate(Text::ScriptTitle)))
             .or_else(|| scenario_title(lang, self.base_builtin_key()?))
-            .or(own)
+            .or(title)
             .unwrap_or(lang.translate(Text::OwnScenario))
             .to_owned()
     }
 
-    /// True when protocols side by side stand in the place of the stage.
+    /// Returns whether the side-by-side protocol comparison replaces the stage.
     pub fn shows_protocols(&self, frame: &Frame) -> bool {
         !frame.protocol_frames.is_empty() && frame.compared.is_none() && self.embed.is_none_or(|embed| embed.stage)
     }
 
-    /// True when the stage can show a picture. Figures with `views=stage` are written for the whole cluster.
+    /// Returns whether the stage can show a topic-specific picture. Figures with `views=stage` always expect the whole cluster.
     pub fn has_picture(&self, frame: &Frame) -> bool {
         frame.picture_kind != switchyard::subject::PictureKind::Cluster
             && (self.editor.is_some() || self.embed.is_none_or(|embed| embed.starts_with_picture))
     }
 
-    /// True when it does.
+    /// Returns whether the stage currently shows the topic-specific picture.
     pub fn shows_picture(&self, frame: &Frame) -> bool {
         self.has_picture(frame) && self.prefers_picture.unwrap_or(self.embed.is_some() || !self.layout.cluster_first)
     }
 
-    /// The theme that is shown: the room's while the run is presented.
+    /// Returns the effective theme, which presentation mode overrides.
     pub fn shown_theme(&self) -> Theme {
         self.presentation.map_or(self.theme, Presentation::theme)
     }
 
-    /// Whether time slows down by itself around elections; figures in other pages keep to their clock.
+    /// Returns whether playback slows down automatically around elections. Embedded figures keep a constant speed.
     pub fn has_auto_slowdown(&self) -> bool {
         self.layout.auto_slowdown && self.embed.is_none()
     }
 
-    /// Opens a panel, on a phone too, and in the place of the script editor or the builder.
+    /// Shows the panel for `tab`, also on a phone. Closes the builder and, outside an exercise, the script editor.
     pub fn show_panel(&mut self, tab: Tab) {
         self.tab = tab;
         self.pane = Pane::Panel;
@@ -267,19 +265,19 @@ impl Ui {
         self.editor.take_if(|_| self.exercise.is_none());
     }
 
-    /// Remembers what has the focus on the stage, so that the tab key leads back to it.
+    /// Records the focused item on the stage, so that Tab returns to it.
     pub fn remember_focus(&mut self, subject: Selected) {
         self.last_focused[usize::from(matches!(subject, Selected::Worker(_)))] = Some(subject);
     }
 
-    /// Nothing is selected any more: it was of another run.
+    /// Clears the selection and the remembered focus, which refer to a previous run.
     pub fn forget_selection(&mut self) {
         self.selected = Selected::System;
         self.last_focused = [None; 2];
         self.forget_event();
     }
 
-    /// No event is picked any more, and nothing is asked.
+    /// Clears the selected event and the explained event.
     pub fn forget_event(&mut self) {
         self.selected_event = None;
         self.explained_event = None;

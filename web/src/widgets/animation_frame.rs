@@ -7,41 +7,41 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use yew::Callback;
 
-/// Asks for one animation frame at a time.
+/// A wrapper around `requestAnimationFrame` with at most one pending request.
 pub struct AnimationFrame {
     closure: Closure<dyn FnMut(f64)>,
-    /// The frame that was asked for and has not come.
+    /// The ID of the pending request.
     pending: Rc<Cell<Option<i32>>>,
 }
 
 impl AnimationFrame {
-    /// Each frame that was asked for calls `tick` with its time in milliseconds.
+    /// Creates a wrapper that calls `tick` for each requested frame, with the timestamp in milliseconds.
     pub fn new(tick: Callback<f64>) -> Self {
         let pending = Rc::new(Cell::new(None));
-        let asked = Rc::clone(&pending);
+        let shared_pending = Rc::clone(&pending);
         let closure = Closure::new(move |ms: f64| {
-            asked.set(None);
+            shared_pending.set(None);
             tick.emit(ms);
         });
         Self { closure, pending }
     }
 
-    /// Asks for the next frame, unless it was asked for already.
+    /// Requests the next frame, unless a request is already pending.
     pub fn request(&self) {
         if self.pending.get().is_some() {
             return;
         }
-        let asked = browser::window()
+        let request_id = browser::window()
             .and_then(|window| window.request_animation_frame(self.closure.as_ref().unchecked_ref()).ok());
-        self.pending.set(asked);
+        self.pending.set(request_id);
     }
 }
 
 impl Drop for AnimationFrame {
     fn drop(&mut self) {
-        if let (Some(asked), Some(window)) = (self.pending.get(), browser::window()) {
-            // A frame that cannot be called off has come already.
-            let _ = window.cancel_animation_frame(asked);
+        if let (Some(request_id), Some(window)) = (self.pending.get(), browser::window()) {
+            // A request that cannot be cancelled has already fired.
+            let _ = window.cancel_animation_frame(request_id);
         }
     }
 }

@@ -1,25 +1,25 @@
 //! Arrow keys as directions on a plane.
 
-/// Where an arrow, Home or End leads among things on a plane.
+/// A movement of the keyboard focus in two dimensions, triggered by an arrow key, Home or End.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FocusMove {
     /// To the left, or back in time.
     Left,
-    /// To the right, or on in time.
+    /// To the right, or forward in time.
     Right,
     /// Up.
     Up,
     /// Down.
     Down,
-    /// To the first.
+    /// To the first item.
     First,
-    /// To the last.
+    /// To the last item.
     Last,
 }
 
 impl FocusMove {
-    /// The way of a key; none for other keys.
-    pub fn of_key(key: &str) -> Option<Self> {
+    /// Returns the movement for a key name, or `None` if it is not a navigation key.
+    /*>>from_key*/ pub fn of_key(key: &str) -> Option<Self> {
         Some(match key {
             "ArrowLeft" => Self::Left,
             "ArrowRight" => Self::Right,

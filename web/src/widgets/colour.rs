@@ -1,9 +1,9 @@
-//! The colours of the style sheet, for what is painted on a canvas: a canvas knows no classes.
+//! Reads the style sheet's colours for painting on a canvas, where CSS classes do not apply.
 
 use crate::browser;
 use web_sys::CssStyleDeclaration;
 
-/// The colours in force, by their names in the style sheet.
+/// The current theme's colours, read from CSS custom properties.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[allow(missing_docs)]
 pub struct Colours {
@@ -14,11 +14,11 @@ pub struct Colours {
     pub accent: String,
     pub bad: String,
     pub good: String,
-    /// By class of tasks.
+    /// The palette for task classes.
     pub classes: Vec<String>,
-    /// By term.
+    /// The palette for consensus terms.
     pub terms: Vec<String>,
-    /// What stands on the colour of a term.
+    /// The colour of text drawn on a term's colour.
     pub on_term: String,
     pub font_family: String,
 }
@@ -29,7 +29,7 @@ impl Colours {
         let style =
             browser::window().zip(browser::root()).and_then(|(window, root)| window.get_computed_style(&root).ok()?);
         let Some(style) = style else { return Self::default() };
-        let each = |name: &str, count: usize| (0..count).map(|n| value(&style, &format!("--{name}-{n}"))).collect();
+        let palette = |name: &str, count: usize| (0..count).map(|n| value(&style, &format!("--{name}-{n}"))).collect();
         Self {
             text: value(&style, "--ink"),
             soft: value(&style, "--soft"),
@@ -38,19 +38,19 @@ impl Colours {
             accent: value(&style, "--accent"),
             bad: value(&style, "--bad"),
             good: value(&style, "--good"),
-            classes: each("class", 8),
-            terms: each("term", 6),
+            classes: palette("class", 8),
+            terms: palette("term", 6),
             on_term: value(&style, "--on-term-ink"),
             font_family: value(&style, "--face"),
         }
     }
 
-    /// The colour of a class of tasks.
+    /// Returns the colour of a task class.
     pub fn class(&self, class: u16) -> &str {
         self.classes.get(usize::from(class % 8)).map_or("", String::as_str)
     }
 
-    /// The colour of a term.
+    /// Returns the colour of a consensus term.
     pub fn term(&self, term: u64) -> &str {
         self.terms.get((term % 6) as usize).map_or("", String::as_str)
     }

@@ -1,4 +1,4 @@
-//! A sheet: a native modal dialog, which traps the focus and closes on Escape.
+//! A native modal dialog, which traps the focus and closes on Escape.
 
 use super::icons::icon;
 use crate::state::{Command, Scene};
@@ -6,32 +6,32 @@ use switchyard_picture::text::Text;
 use web_sys::HtmlDialogElement;
 use yew::{Children, Event, Html, Properties, component, html, use_effect_with, use_node_ref};
 
-/// What a leaf is made of.
+/// Properties of [`Modal`].
 #[derive(PartialEq, Properties)]
 pub struct Props {
-    /// The page.
+    /// The shared page state.
     pub scene: Scene,
-    /// Its heading.
+    /// The dialog's heading.
     pub title: Text,
-    /// Its name for tests.
+    /// The dialog's `data-testid`.
     pub name: &'static str,
-    /// What stands on it.
+    /// The dialog's contents.
     pub children: Children,
 }
 
-/// A leaf over the page.
+/// Renders a modal dialog with a heading and a close button.
 #[component]
 pub fn Modal(props: &Props) -> Html {
     let Props { scene, title, name, children } = props;
     let dialog = use_node_ref();
-    let shown = dialog.clone();
+    let dialog_ref = dialog.clone();
     use_effect_with((), move |()| {
-        let opened = shown.cast::<HtmlDialogElement>();
+        let opened = dialog_ref.cast::<HtmlDialogElement>();
         if let Some(dialog) = &opened {
-            // It was just made, so it is in the document and not yet open.
+            // This cannot fail: the new element is in the document and not yet open.
             let _ = dialog.show_modal();
         }
-        // Closed before it goes, so that the focus goes back to where it was.
+        // Close the dialog before it is removed, so that the browser restores the focus.
         move || {
             if let Some(dialog) = opened {
                 dialog.close();

@@ -1,26 +1,25 @@
-//! A field that keeps what is being typed or dragged while the page is drawn anew.
+//! An input that preserves an edit in progress (typing or dragging) across re-renders.
 //!
-//! Yew writes the `value` of an `<input>` at every render, and a playing run renders ten times a second. A field that reports
-//! on `change` therefore has no `value` of its own, and stands in a [`DraftInput`].
+//! Yew writes the `value` of an `<input>` on every render, and playback renders ten times a second. An input that reports on `change` therefore omits `value` and is wrapped in a [`DraftInput`].
 
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::html::onchange;
 use yew::{AttrValue, Component, Context, Html, NodeRef, Properties};
 
-/// A field and its value.
+/// Properties of [`DraftInput`].
 #[derive(PartialEq, Properties)]
 pub struct Props {
-    /// The value in force.
+    /// The committed value.
     pub value: AttrValue,
     /// One `<input>`.
     pub children: Html,
 }
 
-/// Writes the value in force into its field when that value changes, and when an edit ends.
+/// A wrapper that writes the committed value to its input only when that value changes or an edit ends.
 pub struct DraftInput {
     field: NodeRef,
-    /// The value that was written last; `None` once an edit has ended, which may have been refused or rounded.
+    /// The value last written. Reset to `None` after an edit, because the edit may have been rejected or rounded.
     written: Option<AttrValue>,
 }
 

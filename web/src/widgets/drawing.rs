@@ -1,4 +1,4 @@
-//! A box that a function draws into as SVG, again whenever its size changes. The style sheet or the caller gives the size.
+//! An SVG container whose content is drawn by a callback and redrawn on resize. The style sheet or the caller sets the size.
 
 use super::mirror::{Mirrored, mirror};
 use crate::browser;
@@ -7,7 +7,7 @@ use switchyard_diagram::svg::{Area, Colour, SvgBuilder};
 use web_sys::Element;
 use yew::{Component, Context, Html, NodeRef, Properties, html};
 
-/// The box, of this height in pixels, else of the style sheet's. Without a label it is hidden from screen readers.
+/// Renders a container that `draw` fills. `height` is in pixels and defaults to the style sheet's. Without a `label`, the drawing is hidden from screen readers.
 pub fn drawing(label: Option<String>, height: Option<f64>, draw: impl Fn(&mut SvgBuilder, Area) + 'static) -> Html {
     let draw: Draw = Rc::new(draw);
     html! { <Drawing {label} {height} {draw} /> }
@@ -32,7 +32,7 @@ impl PartialEq for Props {
 struct Drawing {
     node: NodeRef,
     content: Vec<Mirrored>,
-    /// Measured only after a change: asking an element for its size makes the browser lay the page out.
+    /// The drawing area, measured only after a resize because measuring forces a browser layout.
     area: Area,
     observer: Option<browser::ResizeWatcher>,
 }
@@ -68,9 +68,9 @@ impl Component for Drawing {
             self.observer = browser::ResizeWatcher::of(&node, move || link.send_message(()));
         }
         if let Some(svg) = node.first_element_child().filter(|_| self.area.width > 0.0) {
-            let mut pen = SvgBuilder::painting(Colour::variable);
-            (cx.props().draw)(&mut pen, self.area);
-            self.content = mirror(&document, &svg, std::mem::take(&mut self.content), pen.take());
+            let mut builder = SvgBuilder::painting(Colour::variable);
+            (cx.props().draw)(&mut builder, self.area);
+            self.content = mirror(&document, &svg, std::mem::take(&mut self.content), builder.take());
         }
     }
 }

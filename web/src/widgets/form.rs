@@ -1,4 +1,4 @@
-//! Labelled choosers and check boxes.
+//! Labelled drop-down lists and check boxes.
 
 use crate::browser;
 use crate::state::{Scene, filter_callback};
@@ -7,16 +7,17 @@ use web_sys::HtmlInputElement;
 use yew::TargetCast;
 use yew::{AttrValue, Callback, Event, Html, html};
 
+/// Renders a drop-down list of `(value, label)` options. `on_select` receives the index of the chosen one.
 pub(crate) fn chooser(
     scene: &Scene,
     label: Text,
     id: &'static str,
     options: &[(String, String)],
     current: &str,
-    choose: Callback<usize>,
+    on_select: Callback<usize>,
 ) -> Html {
     let values: Vec<String> = options.iter().map(|(value, _)| value.clone()).collect();
-    let onchange = filter_callback(&choose, move |event: Event| {
+    let onchange = filter_callback(&on_select, move |event: Event| {
         let chosen = browser::selected_value(&event)?;
         values.iter().position(|value| *value == chosen)
     });
@@ -37,10 +38,10 @@ pub(crate) fn checkbox(
     label: Text,
     id: impl Into<AttrValue>,
     checked: bool,
-    set: Callback<bool>,
+    on_toggle: Callback<bool>,
 ) -> Html {
     let onchange =
-        filter_callback(&set, |event: Event| event.target_dyn_into::<HtmlInputElement>().map(|input| input.checked()));
+        filter_callback(&on_toggle, |event: Event| event.target_dyn_into::<HtmlInputElement>().map(|input| input.checked()));
     html! {
         <label class="tick"><input type="checkbox" data-testid={id.into()} {checked} {onchange} />{ scene.translate(label) }</label>
     }

@@ -1,14 +1,13 @@
-//! Words of the page with their meaning in one line, which [`crate::shell::peek`] shows where they are touched, focused or pointed at.
-//! A figure's line is its formula.
+//! Glossary terms with one-line definitions, which [`crate::shell::tooltip`] shows on tap, focus or hover. A metric's definition is its formula.
 
 use crate::state::Scene;
 use switchyard_picture::text::{Text, meaning};
 use yew::{Html, html};
 
-/// The word of `data-about` for the number of a term.
+/// The `data-about` token for the number of a consensus term.
 pub const TERM: &str = "term";
 
-/// The word of a label, with its meaning if it has one.
+/// Renders `label`, with its glossary definition as a tooltip if it has one.
 pub fn term(scene: &Scene, label: Text) -> Html {
     let word = scene.translate(label);
     match meaning(scene.ui.lang, label) {

@@ -7,14 +7,14 @@ use switchyard_picture::text::{Lang, Text, scenario_headline, scenario_summary};
 use switchyard_picture::{actions, library};
 use yew::{Callback, Html, html};
 
-/// A sentence with its button, and the knob of the picture.
-pub fn line(scene: &Scene, said: String, offer: Option<(String, Option<Command>)>) -> Html {
-    // The opening scenario is about the page itself, and has no lesson.
+/// Renders the headline: `message`, an optional button, and the picture's parameter control (knob).
+pub fn line(scene: &Scene, message: String, offer: Option<(String, Option<Command>)>) -> Html {
+    // The introductory scenario (index 0) is about the page itself and has no lesson.
     let has_links = scene.ui.base_builtin_index().is_some_and(|index| index > 0);
-    // Each part keeps its slot, so that the knob is not made anew while it is held.
+    // Each child keeps its position, so that Yew does not re-create the knob during a drag.
     html! {
         <div class="lead">
-            { sentence(scene, said) }
+            { sentence(scene, message) }
             if let Some(offer) = offer { { button(scene, offer) } }
             { knob(scene) }
             if has_links { { related(scene) } }
@@ -22,8 +22,8 @@ pub fn line(scene: &Scene, said: String, offer: Option<(String, Option<Command>)
     }
 }
 
-/// The sentence; in its place, once the knob is turned, how the whole run differs.
-fn sentence(scene: &Scene, said: String) -> Html {
+/// Renders `message` or, once the knob has been changed, a comparison with the original run.
+fn sentence(scene: &Scene, message: String) -> Html {
     let knob = scene.knob_comparison.knob();
     let outcomes = &scene.knob_comparison.outcomes;
     let frame = &scene.frame;
@@ -31,23 +31,23 @@ fn sentence(scene: &Scene, said: String) -> Html {
         outcomes.iter().all(Option::is_some) || frame.is_looking_ahead && frame.session().inputs().is_empty();
     let is_compared = is_known && frame.view.broken.is_none();
     let Some((knob, chosen)) = knob.filter(|(knob, chosen)| is_compared && *chosen != knob.chosen) else {
-        return html! { <p data-testid="lead">{ said }</p> };
+        return html! { <p data-testid="lead">{ message }</p> };
     };
-    let [setting, before] = [chosen, knob.chosen].map(|index| knob.setting_label(index));
-    let [said, more] = match outcomes {
-        [Some(own), Some(earlier)] => own.sentences(earlier, scene.ui.lang, [&setting, &before]),
-        _ => [scene.fill(Text::KnobComparing, &[&setting]), scene.fill(Text::KnobAgainst, &[&before])],
+    let [setting, baseline_setting] = [chosen, knob.chosen].map(|index| knob.setting_label(index));
+    let [message, detail] = match outcomes {
+        [Some(current), Some(baseline)] => current.sentences(baseline, scene.ui.lang, [&setting, &baseline_setting]),
+        _ => [scene.fill(Text::KnobComparing, &[&setting]), scene.fill(Text::KnobAgainst, &[&baseline_setting])],
     };
-    html! { <p data-testid="lead" class="compared">{ said }<small data-testid="lead-more">{ more }</small></p> }
+    html! { <p data-testid="lead" class="compared">{ message }<small data-testid="lead-more">{ detail }</small></p> }
 }
 
 /// Links to the lesson and the reference page of a built-in scenario. `static/header/header.js` defines the element.
 pub fn related(scene: &Scene) -> Html {
-    let of = scene.ui.base_builtin_key().map(|key| format!("play/#{key}"));
-    html! { <switchyard-related {of} lang={scene.ui.lang.tag()} /> }
+    let address = scene.ui.base_builtin_key().map(|key| format!("play/#{key}"));
+    html! { <switchyard-related of={address} lang={scene.ui.lang.tag()} /> }
 }
 
-/// The button beside the sentence. Without a command it is disabled.
+/// Renders the headline's button, which is disabled if it has no command.
 pub fn button(scene: &Scene, (label, command): (String, Option<Command>)) -> Html {
     let disabled = command.is_none();
     let is_minor = matches!(command, Some(Command::Play(true) | Command::Race(_))).then_some("");
@@ -55,13 +55,13 @@ pub fn button(scene: &Scene, (label, command): (String, Option<Command>)) -> Htm
     html! { <button class="lead-do" data-testid="lead-do" data-minor={is_minor} aria-disabled={disabled.to_string()} {onclick}>{ label }</button> }
 }
 
-/// Where nothing can be crashed, policies can be compared.
+/// Returns the label and command for starting a policy race, which is offered when there is no node to crash.
 pub(crate) fn race(scene: &Scene) -> Option<(String, Option<Command>)> {
-    let rule = ActionContext::of(&scene.frame, &scene.ui).command(actions::action("race")?).ok()?;
-    Some((scene.translate(Text::LeadRace).to_owned(), Some(rule)))
+    let command = ActionContext::of(&scene.frame, &scene.ui).command(actions::action("race")?).ok()?;
+    Some((scene.translate(Text::LeadRace).to_owned(), Some(command)))
 }
 
-/// The headline of a built-in scenario; what another says of itself, in a sentence.
+/// Returns the headline of a built-in scenario, or the first sentence of another scenario's summary.
 pub fn summary(scene: &Scene) -> String {
     if has_policy_by_hand(&scene.frame) {
         return scene.fill(Text::PolicyByHand, &[&scene.ui.title(&scene.frame)]);
@@ -80,30 +80,30 @@ pub fn summary(scene: &Scene) -> String {
     }
 }
 
-/// What it says beside that sentence.
+/// Returns the part of the scenario's summary that the headline does not already show.
 pub fn description(scene: &Scene) -> String {
     let text = whole_summary(scene);
-    let said = if scene.ui.builtin_index.is_some_and(|place| place > 0) {
+    let headline_len = if scene.ui.builtin_index.is_some_and(|index| index > 0) {
         0
     } else {
         first_sentence(scene.ui.lang, &text).len()
     };
-    text[said..].trim().to_owned()
+    text[headline_len..].trim().to_owned()
 }
 
-/// The scenario's summary. That of a built-in scenario is in the reader's language.
+/// Returns the scenario's full summary, translated if the scenario is built in.
 pub fn whole_summary(scene: &Scene) -> String {
-    let own = || scene.frame.session().scenario().summary.clone();
-    key(scene).and_then(|key| scenario_summary(scene.ui.lang, key)).map_or_else(own, str::to_owned)
+    let untranslated = || scene.frame.session().scenario().summary.clone();
+    key(scene).and_then(|key| scenario_summary(scene.ui.lang, key)).map_or_else(untranslated, str::to_owned)
 }
 
-fn key(scene: &Scene) -> Option<&'static str> {
+/*>>builtin_key*/ fn key(scene: &Scene) -> Option<&'static str> {
     Some(library::builtins().nth(scene.ui.builtin_index?)?.0)
 }
 
 fn first_sentence(lang: Lang, text: &str) -> &str {
     let end = if lang == Lang::Zh { "。" } else { ". " };
-    text.find(end).map_or(text, |place| &text[..place + end.trim_end().len()])
+    text.find(end).map_or(text, |index| &text[..index + end.trim_end().len()])
 }
 
 #[cfg(test)]

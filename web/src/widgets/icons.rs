@@ -1,8 +1,8 @@
-//! The few signs of the page's buttons, as paths in a box of 16 by 16.
+//! Button icons, as SVG paths in a 16 by 16 view box.
 
 use yew::{Html, html};
 
-/// The sign with this name; none for a name without a sign.
+/// Renders the icon called `name`, or nothing if there is no such icon.
 pub fn icon(name: &str) -> Html {
     let data = match name {
         "embed" | "write" => {

@@ -1,4 +1,4 @@
-//! The knob of a picture: a slider for a quantity, and labelled segments for named alternatives.
+//! The knob, a control for a scenario's adjustable parameter: a slider for a quantity, or labelled segments for named alternatives.
 
 use crate::state::{Command, Scene, filter_callback};
 use std::rc::Rc;
@@ -9,19 +9,19 @@ use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Html, InputEvent, TargetCast, html};
 
-/// The knob, where a picture is shown and has one.
+/// Renders the knob if the stage shows a picture that has one.
 pub fn knob(scene: &Scene) -> Html {
     html! { if scene.ui.shows_picture(&scene.frame) && !has_policy_by_hand(&scene.frame) { { control(scene) } } }
 }
 
-/// True when the reader has put another policy in force, so that neither knob nor headline may still name the scenario's.
+/// Returns whether the user has changed a policy manually. The knob and headline must then stop naming the scenario's policy.
 pub fn has_policy_by_hand(frame: &Frame) -> bool {
     frame.session().inputs().iter().any(|step| step.at <= frame.view.now && step.input.sets_policy())
 }
 
 fn control(scene: &Scene) -> Html {
     let Some((knob, chosen)) = scene.knob_comparison.knob() else { return html! {} };
-    // A figure and a lecture have one line for it, beside other controls.
+    // In embedded figures and presentations, the knob shares one line with other controls.
     let is_compact = scene.ui.embed.is_some() || scene.ui.presentation.is_some();
     if knob.is_numeric || is_compact { slider(scene, knob, chosen) } else { segments(scene, knob, chosen) }
 }
@@ -44,15 +44,15 @@ fn slider(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
 
 fn segments(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
     let outcomes = &scene.knob_comparison.outcomes;
-    let mut tried = scene.ui.knob.as_ref().map(|turned| turned.tried.clone()).unwrap_or_default();
-    tried.extend([chosen, knob.chosen].into_iter().zip(outcomes).filter_map(|(index, it)| Some((index, it.clone()?))));
-    // Each segment shows the measure of the headline, or else one in which any value differs.
-    let differences = |outcome: &Rc<Outcome>| Some(outcome.differences(tried.get(&knob.chosen)?).first()?.label);
-    let measure = tried.get(&chosen).into_iter().chain(tried.values()).find_map(differences);
-    let value = |index| tried.get(&index)?.value(measure?);
+    let mut tried = scene.ui.knob.as_ref().map(|state| state.tried.clone()).unwrap_or_default();
+    tried.extend([chosen, knob.chosen].into_iter().zip(outcomes).filter_map(|(index, outcome)| Some((index, outcome.clone()?))));
+    // Each segment shows the headline's metric, or else a metric that differs for some tried value.
+    let first_difference = |outcome: &Rc<Outcome>| Some(outcome.differences(tried.get(&knob.chosen)?).first()?.label);
+    let metric = tried.get(&chosen).into_iter().chain(tried.values()).find_map(first_difference);
+    let value = |index| tried.get(&index)?.value(metric?);
     html! {
         <div class="knob named" role="radiogroup" aria-labelledby="knob-name" title={scene.translate(Text::KnobReruns)}>
-            <span id="knob-name">{ &knob.label }if let Some(measure) = measure { <small>{ scene.translate(measure) }</small> }</span>
+            <span id="knob-name">{ &knob.label }if let Some(metric) = metric { <small>{ scene.translate(metric) }</small> }</span>
             <div class="knob-choices">
                 { for knob.choices.iter().enumerate().map(|(index, choice)| html! {
                     <label title={choice.label.clone()} data-testid={(index == chosen).then_some("knob-value")}>

@@ -1,15 +1,15 @@
-//! Keeps the children of an SVG element equal to what a pen drew, writing only what differs.
+//! Reconciles the children of an SVG DOM element with the output of an `SvgBuilder`, writing only the differences.
 //!
-//! Elements with a key keep their identity, so they glide and hold the focus; the others are matched in their order.
+//! Keyed elements keep their DOM node, so they animate smoothly and retain the focus. The others are matched in order.
 
 use switchyard_diagram::svg::Element;
 use web_sys::{Document, Element as Dom};
 
-const SVG: Option<&str> = Some("http://www.w3.org/2000/svg");
+/*>>SVG_NAMESPACE*/ const SVG: Option<&str> = Some("http://www.w3.org/2000/svg");
 
-/// An element in the page, and what was written into it.
+/// A DOM element and the content last written to it.
 pub struct Mirrored {
-    /// Without its children.
+    /// The element as last written, without its children.
     drawn: Element,
     dom: Dom,
     children: Vec<Mirrored>,
@@ -19,41 +19,41 @@ fn key(element: &Element) -> Option<&str> {
     (element.name == "g").then(|| element.attribute("data-key").or_else(|| element.attribute("data-touch")))?
 }
 
-/// Makes the children of `parent`, which are `old`, equal to `new`. Names and values come from the pen and are well formed,
-/// which is all that a browser could object to.
+/// Updates the children of `parent` from `old` to `new`, and returns the state for the next call. DOM errors are ignored, because they require malformed names or values, which `SvgBuilder` does not produce.
 pub fn mirror(document: &Document, parent: &Dom, old: Vec<Mirrored>, new: Vec<Element>) -> Vec<Mirrored> {
     let mut old: Vec<_> = old.into_iter().map(Some).collect();
-    let mut kept: Vec<Mirrored> = Vec::with_capacity(new.len());
-    let mut next_plain = 0;
-    let mut settled = 0;
+    let mut updated: Vec<Mirrored> = Vec::with_capacity(new.len());
+    let mut next_unkeyed = 0;
+    let mut next_in_order = 0;
     for mut element in new {
-        let fits = |place: &usize| old[*place].as_ref().is_some_and(|it| key(&it.drawn) == key(&element));
+        let has_same_key = |index: &usize| old[*index].as_ref().is_some_and(|child| key(&child.drawn) == key(&element));
         let found = match key(&element) {
-            Some(_) => (settled..old.len()).chain(0..settled).find(fits),
-            None => (next_plain..old.len()).find(fits).inspect(|place| next_plain = place + 1),
+            Some(_) => (next_in_order..old.len()).chain(0..next_in_order).find(has_same_key),
+            None => (next_unkeyed..old.len()).find(has_same_key).inspect(|index| next_unkeyed = index + 1),
         };
-        let same = found.and_then(|place| old[place].take_if(|it| it.drawn.name == element.name));
-        let in_order = found.filter(|place| same.is_some() && *place >= settled);
-        let created = || {
+        let reused = found.and_then(|index| old[index].take_if(|child| child.drawn.name == element.name));
+        // A reused element that already follows the previous ones need not be moved in the DOM.
+        let in_order = found.filter(|index| reused.is_some() && *index >= next_in_order);
+        let create = || {
             let dom = document.create_element_ns(SVG, element.name).ok()?;
             Some(Mirrored { drawn: Element::default(), dom, children: Vec::new() })
         };
-        let Some(Mirrored { drawn, dom, children }) = same.or_else(created) else { continue };
+        let Some(Mirrored { drawn, dom, children }) = reused.or_else(create) else { continue };
         write(&dom, &drawn, &element);
         let children = mirror(document, &dom, children, std::mem::take(&mut element.children));
         match in_order {
-            Some(place) => settled = place + 1,
+            Some(index) => next_in_order = index + 1,
             None => {
                 _ = parent.insert_before(
                     &dom,
-                    kept.last().map_or_else(|| parent.first_child(), |it| it.dom.next_sibling()).as_ref(),
+                    updated.last().map_or_else(|| parent.first_child(), |child| child.dom.next_sibling()).as_ref(),
                 )
             }
         }
-        kept.push(Mirrored { drawn: element, dom, children });
+        updated.push(Mirrored { drawn: element, dom, children });
     }
-    old.into_iter().flatten().for_each(|gone| gone.dom.remove());
-    kept
+    old.into_iter().flatten().for_each(|unused| unused.dom.remove());
+    updated
 }
 
 fn write(dom: &Dom, old: &Element, new: &Element) {

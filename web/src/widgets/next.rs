@@ -1,16 +1,16 @@
-//! What to do when a run is over: a value of the knob that was not tried, or else the next scenario.
+//! The suggestion shown when a run ends: an untried value of the scenario's parameter (knob), or else the next scenario.
 
 use crate::state::{Command, Scene};
 use switchyard_picture::library;
 use switchyard_picture::text::{Text, scenario_title};
 use yew::{Html, html};
 
-/// The button.
+/// Renders the button for the suggestion, if there is one.
 pub fn next_button(scene: &Scene) -> Html {
     let knob =
         scene.knob_comparison.knob().filter(|(knob, _)| !knob.is_numeric && scene.ui.shows_picture(&scene.frame));
     let choice = knob.and_then(|(knob, chosen)| {
-        let was_tried = |index: &usize| scene.ui.knob.as_ref().is_some_and(|it| it.tried.contains_key(index));
+        let was_tried = |index: &usize| scene.ui.knob.as_ref().is_some_and(|state| state.tried.contains_key(index));
         let index =
             (0..knob.choices.len()).find(|index| ![chosen, knob.chosen].contains(index) && !was_tried(index))?;
         Some((scene.fill(Text::NextChoice, &[knob.choices[index].short_label()]), Command::SetKnob(index)))

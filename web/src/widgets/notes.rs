@@ -6,7 +6,7 @@ use switchyard_picture::text::{Lang, Text, TranslateError as _};
 use switchyard_text::capitalised;
 use yew::{Html, html};
 
-/// The bar. A race has the notes in its lanes, and the reader of a figure cannot act on them.
+/// Renders the notes bar. It is hidden in a race, whose lanes show their own notes, and in embedded figures, whose readers cannot act on them.
 pub fn bar(scene: &Scene) -> Html {
     let is_shown = !scene.frame.notes.is_empty()
         && scene.ui.embed.is_none()
@@ -21,9 +21,9 @@ pub fn bar(scene: &Scene) -> Html {
     }
 }
 
-fn folded(scene: &Scene) -> Html {
+/*>>collapsible_bar*/ fn folded(scene: &Scene) -> Html {
     let paths: Vec<_> = scene.frame.notes.iter().map(|note| note.path.as_str()).collect();
-    // A note without a path warns about the scenario as a whole. The part before its colon says what is wrong.
+    // A note without a path is a warning about the whole scenario. The text before its colon names the problem.
     let (title, paths) = match scene.frame.notes.iter().find(|note| note.path.is_empty()) {
         Some(warning) => (headline(&scene.ui.lang.translate_error(&warning.reason)), String::new()),
         None => (scene.translate(Text::NoEffect).to_owned(), paths.join(", ")),
@@ -43,13 +43,13 @@ fn headline(reason: &str) -> String {
     capitalised(reason.split([':', '：']).next().unwrap_or(reason))
 }
 
-/// Each setting with the reason; nothing without notes.
+/// Renders each note's setting and reason, or nothing if there are no notes.
 pub fn list(lang: Lang, notes: &[Note], testid: &str) -> Html {
     let item =
         |note: &Note| html! { <li><code>{ &note.path }</code>{ " " }{ lang.translate_error(&note.reason) }</li> };
     html! {
         if !notes.is_empty() {
-            // It may scroll, so keys must reach it.
+            // The list may scroll, so it must be focusable.
             <ul class="notes" tabindex="0" data-testid={testid.to_owned()}>{ for notes.iter().map(item) }</ul>
         }
     }

@@ -10,33 +10,33 @@ use switchyard_picture::numbers::format_decimal;
 use switchyard_picture::ticks;
 use yew::{Html, html};
 
-/// With a `playhead`, what lies beyond it is veiled.
+/// Renders `chart`. If `playhead` is given, the part after it is dimmed.
 pub fn plot(scene: &Scene, chart: Chart, playhead: Option<Time>) -> Html {
     let lang = scene.ui.lang;
-    let drawing = drawing(Some(chart.describe(lang, scene.frame.view.now)), None, move |pen, area| {
-        let scale = chart.draw(pen, lang, area);
+    let drawing = drawing(Some(chart.describe(lang, scene.frame.view.now)), None, move |svg, area| {
+        let scale = chart.draw(svg, lang, area);
         let Some(now) = playhead else { return };
-        let veil = bar_area(scale, scale.area.inset(0.0, -1.0), (now, chart.axis_end));
-        pen.within(Element::new("g").with("class", "veil"), |pen| {
-            pen.rect(veil, 0.0, Style::fill(Colour::Panel).fill_opacity(0.6))
+        let future_area = bar_area(scale, scale.area.inset(0.0, -1.0), (now, chart.axis_end));
+        svg.within(Element::new("g").with("class", "veil"), |svg| {
+            svg.rect(future_area, 0.0, Style::fill(Colour::Panel).fill_opacity(0.6))
         });
-        scale.draw_rule(pen, now, Style::line(Colour::Accent, 1.5).opacity(0.7));
+        scale.draw_rule(svg, now, Style::line(Colour::Accent, 1.5).opacity(0.7));
     });
     html! { <div class="chart" data-testid="chart">{ drawing }</div> }
 }
 
-/// A time axis under a chart that reaches from `from` to `to` over its whole width.
-pub fn axis(from: Time, to: Time, most: u64) -> Html {
+/// Renders the time axis for a chart whose full width spans `from` to `to`.
+pub fn axis(from: Time, to: Time, max_ticks: u64) -> Html {
     let width = to.since(from).0.max(1) as f64;
     let tick = |(at, label): (Time, String)| {
-        let share = at.since(from).0 as f64 / width;
-        let class = (share < 0.01).then_some("left").or((share > 0.97).then_some("right"));
-        html! { <span {class} ~style={left_style(share * 100.0)}>{ label }</span> }
+        let fraction = at.since(from).0 as f64 / width;
+        let class = (fraction < 0.01).then_some("left").or((fraction > 0.97).then_some("right"));
+        html! { <span {class} ~style={left_style(fraction * 100.0)}>{ label }</span> }
     };
-    html! { <div class="axis" aria-hidden="true">{ for ticks::time_ticks(from, to, most).into_iter().map(tick) }</div> }
+    html! { <div class="axis" aria-hidden="true">{ for ticks::time_ticks(from, to, max_ticks).into_iter().map(tick) }</div> }
 }
 
-/// The style of a mark at so many percent of a chart's width.
+/// Returns the CSS that positions an element at `percent` of a chart's width.
 pub fn left_style(percent: f64) -> String {
     format!("left:{}%", format_decimal(percent, 2))
 }

@@ -1,4 +1,4 @@
-//! What stands for a script outside its editor: the button that leads there, and the notice of a run that it has stopped.
+//! Script controls outside the editor: the button that opens it, and the notice shown when a script halts the run.
 
 use super::icons::icon;
 use crate::state::script::ScriptRequest;
@@ -8,12 +8,12 @@ use switchyard_picture::script::{halt_sentence, role_texts};
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// The button that opens the editor for a role. Figures and exercises have none.
+/// Renders the button that opens the editor for `role`. Embedded figures and exercises have none.
 pub fn editor_button(scene: &Scene, role: Role, id: &str) -> Html {
-    let is_written = scene.frame.session().scenario().policies.script(role).is_some();
-    let label = scene.translate(if is_written { Text::ScriptEdit } else { Text::ScriptWrite });
+    let has_script = scene.frame.session().scenario().policies.script(role).is_some();
+    let label = scene.translate(if has_script { Text::ScriptEdit } else { Text::ScriptWrite });
     let name = format!("{label}: {}", scene.translate(role_texts(role)[0]));
-    let is_open = scene.ui.editor.as_ref().is_some_and(|writing| writing.role == role);
+    let is_open = scene.ui.editor.as_ref().is_some_and(|editor| editor.role == role);
     html! {
         if scene.ui.embed.is_none() && scene.ui.exercise.is_none() && !is_open {
             <button class="plain boxed write" data-testid={format!("{id}-{}", role.key())} title={name.clone()} aria-label={name}
@@ -22,14 +22,14 @@ pub fn editor_button(scene: &Scene, role: Role, id: &str) -> Html {
     }
 }
 
-/// The notice above a run that a script has stopped, unless the editor shows the line.
+/// Renders a notice if a script has halted the run, unless the editor already shows the failing line.
 pub fn halt_notice(scene: &Scene) -> Html {
     let role = scene.frame.session().world().script_fault().map(|halt| halt.role);
     role.map(|role| notice(scene, role)).unwrap_or_default()
 }
 
 fn notice(scene: &Scene, role: Role) -> Html {
-    let is_edited = matches!(Mode::of(&scene.frame, &scene.ui), Mode::Script(writing) if writing.role == role);
+    let is_edited = matches!(Mode::of(&scene.frame, &scene.ui), Mode::Script(editor) if editor.role == role);
     if is_edited && scene.ui.presentation.is_none() {
         return html! {};
     }

@@ -1,5 +1,4 @@
-//! A constructed stylesheet, for CSS rules that depend on what is shown. A policy that forbids style elements allows it, as
-//! no markup can bring one along.
+//! A constructed style sheet for dynamic CSS rules. A content security policy that forbids `<style>` elements still allows it, because markup cannot inject one.
 
 use crate::browser;
 use js_sys::{Array, Reflect};
@@ -7,16 +6,16 @@ use wasm_bindgen::JsCast;
 use web_sys::CssStyleSheet;
 use yew::{AttrValue, Component, Context, Html, Properties, html};
 
-/// What a component of rules is given.
+/// Properties of [`Stylesheet`].
 #[derive(PartialEq, Properties)]
 pub struct Props {
-    /// The rules.
+    /// The CSS source.
     pub text: AttrValue,
 }
 
-/// The rules, for as long as it is there.
+/// A component that applies its CSS rules to the document while it is mounted.
 pub struct Stylesheet {
-    /// `None` in a browser that knows no such sheets.
+    /// The adopted sheet, or `None` if the browser does not support constructed style sheets.
     sheet: Option<CssStyleSheet>,
 }
 
@@ -34,7 +33,7 @@ impl Component for Stylesheet {
 
     fn view(&self, cx: &Context<Self>) -> Html {
         if let Some(sheet) = &self.sheet {
-            // Rules that cannot be read are left out.
+            // Rules that fail to parse are skipped.
             let _ = sheet.replace_sync(&cx.props().text);
         }
         html! {}
@@ -42,14 +41,14 @@ impl Component for Stylesheet {
 
     fn destroy(&mut self, _: &Context<Self>) {
         if let (Some(adopted), Some(sheet)) = (adopted(), &self.sheet)
-            && let Ok(place) = u32::try_from(adopted.index_of(sheet, 0))
+            && let Ok(index) = u32::try_from(adopted.index_of(sheet, 0))
         {
-            adopted.splice_many(place, 1, &[]);
+            adopted.splice_many(index, 1, &[]);
         }
     }
 }
 
-/// The sheets that the document has adopted: an array that it looks at.
+/// Returns the live `document.adoptedStyleSheets` array.
 fn adopted() -> Option<Array> {
     Reflect::get(browser::document()?.as_ref(), &"adoptedStyleSheets".into()).ok()?.dyn_into().ok()
 }

@@ -1,5 +1,4 @@
-//! A graph too large for lines: a square for each task, in columns for each level. Beyond some thousands a square stands
-//! for several tasks of a level, and shows one that runs, or else the one that is least far.
+//! Draws a task graph that is too large for edges as columns of squares, grouped by level. Above `SQUARES_MAX` tasks, a square represents several tasks of a level and shows a running one, or else the least advanced.
 
 use super::{Props, State, VertexMark, available_size};
 use crate::state::{Command, Selected};
@@ -12,18 +11,20 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::{Html, MouseEvent, classes, html};
 
-/// The most squares, and the most levels that stand apart.
+/// Number of tasks above which several tasks share a square.
 const SQUARES_MAX: usize = 5_000;
+/// Maximum number of bands (visually separate groups of squares). Deeper graphs put several levels in a band.
 const BANDS_MAX: usize = 250;
-/// Between squares, and more between levels.
+/// Gap between squares, in pixels.
 const GAP: u32 = 2;
+/// Additional gap between levels, in pixels.
 const LEVEL_GAP: u32 = 7;
-/// Running tasks that are named below.
+/// Maximum number of running tasks listed by name below the picture.
 const NAMED_MAX: usize = 12;
 
-/// Where everything stands.
+/// The computed layout of the squares.
 pub(super) struct Squares {
-    /// The vertices, level by level.
+    /// Vertex indices, sorted by level.
     order: Vec<usize>,
     cells: Vec<Cell>,
     side: u32,
@@ -35,43 +36,43 @@ pub(super) struct Squares {
 struct Cell {
     x: u32,
     y: u32,
-    /// Whom it stands for, among `order`.
+    /// The range of `Squares::order` holding the vertices that this square represents.
     range: Range<usize>,
 }
 
 impl Squares {
-    pub fn of(vertices: &[VertexView], narrow: bool) -> Self {
+    /*>>new*/ pub fn of(vertices: &[VertexView], narrow: bool) -> Self {
         let side = match vertices.len() {
             ..=700 => 12,
             701..=2_000 => 9,
             2_001..=4_000 => 6,
             _ => 5,
         };
-        let tall = available_size(narrow).1 - 44;
-        let rows = (tall / (side + GAP)).max(1) as usize;
+        let available_height = available_size(narrow).1 - 44;
+        let rows = (available_height / (side + GAP)).max(1) as usize;
         let mut order: Vec<usize> = (0..vertices.len()).collect();
-        order.order_by_key(|place| (vertices[*place].level, *place));
+        order.order_by_key(|index| (vertices[*index].level, *index));
         let levels = vertices.iter().map(|vertex| vertex.level as usize + 1).max().unwrap_or(1);
-        let band = |place: usize| vertices[place].level as usize / levels.div_ceil(BANDS_MAX);
-        let each = vertices.len().div_ceil(SQUARES_MAX).max(1);
+        let band = |index: usize| vertices[index].level as usize / levels.div_ceil(BANDS_MAX);
+        let tasks_per_square = vertices.len().div_ceil(SQUARES_MAX).max(1);
         let mut cells = Vec::new();
         let mut x = GAP;
         let mut start = 0;
         while start < order.len() {
-            let same = order[start..].iter().take_while(|place| band(**place) == band(order[start])).count();
-            let squares = same.div_ceil(each);
+            let band_len = order[start..].iter().take_while(|index| band(**index) == band(order[start])).count();
+            let squares = band_len.div_ceil(tasks_per_square);
             for square in 0..squares {
                 let column = (square / rows) as u32;
                 let row = (square % rows) as u32;
-                let first = start + square * each;
+                let first = start + square * tasks_per_square;
                 cells.push(Cell {
                     x: x + column * (side + GAP),
                     y: GAP + row * (side + GAP),
-                    range: first..(first + each).min(start + same),
+                    range: first..(first + tasks_per_square).min(start + band_len),
                 });
             }
             x += squares.div_ceil(rows) as u32 * (side + GAP) + LEVEL_GAP;
-            start += same;
+            start += band_len;
         }
         let height = cells.iter().map(|cell| cell.y + side + GAP).max().unwrap_or(0);
         Self { order, cells, side, width: x, height }
@@ -83,16 +84,16 @@ impl Squares {
             move |event: MouseEvent| {
                 let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
                 let Some(svg) = target.and_then(|target| target.closest("svg").ok().flatten()) else { return };
-                let corner = svg.get_bounding_client_rect();
-                let at = (f64::from(event.client_x()) - corner.left(), f64::from(event.client_y()) - corner.top());
-                if let super::GraphLayout::Squares(squares) = &props.plan.picture
-                    && let Some(place) = squares.hit(at, &props.marks)
+                let bounds = svg.get_bounding_client_rect();
+                let at = (f64::from(event.client_x()) - bounds.left(), f64::from(event.client_y()) - bounds.top());
+                if let super::GraphLayout::Squares(squares) = &props.model.picture
+                    && let Some(index) = squares.hit(at, &props.marks)
                 {
-                    props.on_select(place);
+                    props.on_select(index);
                 }
             }
         };
-        let ring = props.chosen.and_then(|place| self.cell_of(place));
+        let selected_cell = props.chosen.and_then(|index| self.cell_of(index));
         html! {
             <div class="graph-picture">
                 <svg width={self.width.to_string()} height={self.height.to_string()} role="img" {onclick}
@@ -100,7 +101,7 @@ impl Squares {
                     { for self.paths(props).into_iter().map(|((state, class), data)| html! {
                         <path class={classes!("squares", state.appearance().0, format!("c-{class}"))} d={data} />
                     }) }
-                    if let Some(cell) = ring {
+                    if let Some(cell) = selected_cell {
                         <rect class="squares-ring" x={(cell.x - 1).to_string()} y={(cell.y - 1).to_string()} rx="2"
                             width={(self.side + 2).to_string()} height={(self.side + 2).to_string()} />
                     }
@@ -110,26 +111,26 @@ impl Squares {
         }
     }
 
-    /// All squares of one look as one path.
+    /// Returns the SVG path data of the squares, with one path per combination of state and class colour.
     fn paths(&self, props: &Props) -> BTreeMap<(State, u16), String> {
         let mut paths: BTreeMap<(State, u16), String> = BTreeMap::new();
         for cell in &self.cells {
-            let place = self.shown_task(cell, &props.marks);
-            let look = (props.marks[place].state, props.plan.vertices[place].class.0 % 8);
+            let index = self.shown_task(cell, &props.marks);
+            let style = (props.marks[index].state, props.model.vertices[index].class.0 % 8);
             let side = self.side;
-            paths.entry(look).or_default().push_str(&format!("M{} {}h{side}v{side}h-{side}z", cell.x, cell.y));
+            paths.entry(style).or_default().push_str(&format!("M{} {}h{side}v{side}h-{side}z", cell.x, cell.y));
         }
         paths
     }
 
-    /// The task that a square shows.
+    /// Returns the vertex that `cell` displays: a running task, or else the least advanced.
     fn shown_task(&self, cell: &Cell, marks: &[VertexMark]) -> usize {
-        let of = &self.order[cell.range.clone()];
-        let runs = of.iter().find(|place| marks[**place].state == State::Runs);
-        *runs.or_else(|| of.iter().min_by_key(|place| marks[**place].state)).unwrap_or(&0)
+        let vertices = &self.order[cell.range.clone()];
+        let running = vertices.iter().find(|index| marks[**index].state == State::Runs);
+        *running.or_else(|| vertices.iter().min_by_key(|index| marks[**index].state)).unwrap_or(&0)
     }
 
-    /// The task of the square at a point.
+    /// Returns the vertex displayed by the square at the given point.
     fn hit(&self, (x, y): (f64, f64), marks: &[VertexMark]) -> Option<usize> {
         let within = |at: f64, from: u32| at >= f64::from(from) && at < f64::from(from + self.side + GAP);
         let cell = self.cells.iter().find(|cell| within(x, cell.x) && within(y, cell.y))?;
@@ -137,26 +138,26 @@ impl Squares {
     }
 
     fn cell_of(&self, vertex: usize) -> Option<&Cell> {
-        let at = self.order.iter().position(|place| *place == vertex)?;
+        let at = self.order.iter().position(|index| *index == vertex)?;
         self.cells.iter().find(|cell| cell.range.contains(&at))
     }
 }
 
-/// What runs now, by name: for the keyboard, and for readers who see no squares.
+/// Lists the running tasks as buttons, for keyboard and screen reader users.
 fn running(props: &Props) -> Html {
-    let all = || props.marks.iter().enumerate().filter(|(_, mark)| mark.state == State::Runs);
-    let more = all().count().saturating_sub(NAMED_MAX);
-    let button = |(place, mark): (usize, &VertexMark)| {
+    let running_tasks = || props.marks.iter().enumerate().filter(|(_, mark)| mark.state == State::Runs);
+    let omitted = running_tasks().count().saturating_sub(NAMED_MAX);
+    let button = |(index, mark): (usize, &VertexMark)| {
         let task = mark.task?;
         let onclick = props.emit.reform(move |_| Command::Select(Selected::Task(task)));
         let node = props.node(mark).unwrap_or_default().to_owned();
-        let name = props.plan.vertices[place].name.clone();
-        Some(html! { <li key={place}><button {onclick} class="pod">{ name }<small>{ node }</small></button></li> })
+        let name = props.model.vertices[index].name.clone();
+        Some(html! { <li key={index}><button {onclick} class="pod">{ name }<small>{ node }</small></button></li> })
     };
     html! {
         <ul class="graph-running" aria-label={props.lang.translate(Text::GraphRuns)}>
-            { for all().take(NAMED_MAX).filter_map(button) }
-            if more > 0 { <li class="soft">{ props.lang.fill(Text::AndMore, &[&more.to_string()]) }</li> }
+            { for running_tasks().take(NAMED_MAX).filter_map(button) }
+            if omitted > 0 { <li class="soft">{ props.lang.fill(Text::AndMore, &[&omitted.to_string()]) }</li> }
         </ul>
     }
 }
@@ -184,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn levels_stand_apart_and_each_square_is_found_where_it_is_drawn() {
+    fn levels_are_separated_and_hit_testing_finds_each_square() {
         let squares = Squares::of(&vertices(&[1, 0, 1, 2]), false);
         assert_eq!(squares.order.as_slice(), &[1, 0, 2, 3][..]);
         assert_eq!(squares.cells.len(), 4);

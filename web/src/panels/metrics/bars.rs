@@ -7,33 +7,33 @@ use switchyard_picture::numbers::{format_decimal, format_seconds};
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// Draws the bars with their median and their 99th percentile.
+/// Renders the histogram with markers at the median and 99th percentile. Each bar is an upper bound in seconds and a task count.
 pub fn bars(scene: &Scene, bars: &[(f64, u32)], stat: &Stat) -> Html {
     let (Some(first), Some(last)) = (bars.first(), bars.last()) else { return html! {} };
     let from = bucket(first.0);
     let to = bucket(last.0);
     let count = (to - from + 1) as f64;
-    let most = bars.iter().map(|(_, tasks)| *tasks).max().unwrap_or(1);
+    let max_count = bars.iter().map(|(_, tasks)| *tasks).max().unwrap_or(1);
     let width = 1_000.0 / count;
     let bar = |(upper, tasks): &(f64, u32)| {
-        let height = f64::from(*tasks) / f64::from(most) * 98.0;
+        let height = f64::from(*tasks) / f64::from(max_count) * 98.0;
         let x = (bucket(*upper) - from) as f64 * width;
-        let told =
+        let tooltip =
             scene.fill(Text::BarLabel, &[&tasks.to_string(), &format_seconds(lower(*upper)), &format_seconds(*upper)]);
         html! {
             <rect key={upper.to_bits()} x={format_decimal(x + width * 0.06, 1)} width={format_decimal(width * 0.88, 1)} y={format_decimal(100.0 - height, 1)} height={format_decimal(height, 1)}>
-                <title>{ told }</title>
+                <title>{ tooltip }</title>
             </rect>
         }
     };
-    // Where a length stands: its range, and how far it is in it.
-    let place = |length: f64| {
-        let range = bucket(length).clamp(from, to);
-        let (low, high) = edges(range);
-        ((range - from) as f64 + ((length * 1e6 - low) / (high - low)).clamp(0.0, 1.0)) / count * 100.0
+    // Interpolates linearly within the bucket that contains the duration.
+    let x_percent = |seconds: f64| {
+        let bucket_index = bucket(seconds).clamp(from, to);
+        let (low, high) = edges(bucket_index);
+        ((bucket_index - from) as f64 + ((seconds * 1e6 - low) / (high - low)).clamp(0.0, 1.0)) / count * 100.0
     };
-    let mark = |class: &'static str, length: f64| {
-        html! { <span class={format!("quantile {class}")} ~style={left_style(place(length))} aria-hidden="true"></span> }
+    let mark = |class: &'static str, seconds: f64| {
+        html! { <span class={format!("quantile {class}")} ~style={left_style(x_percent(seconds))} aria-hidden="true"></span> }
     };
     let label = scene.fill(
         Text::BarsLabel,
@@ -48,7 +48,7 @@ pub fn bars(scene: &Scene, bars: &[(f64, u32)], stat: &Stat) -> Html {
         <figure class="chart" data-testid="histogram">
             <figcaption><b>{ scene.translate(Text::Distribution) }</b><span class="key p50">{ "p50 " }{ format_seconds(stat.p50) }</span><span class="key p99">{ "p99 " }{ format_seconds(stat.p99) }</span></figcaption>
             <div class="plot">
-                <span class="top-label">{ most }</span>
+                <span class="top-label">{ max_count }</span>
                 <div class="plot-area">
                     <svg class="bars" viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label={label}>
                         <path class="grid-line" d="M0 99.5H1000" />
@@ -62,23 +62,23 @@ pub fn bars(scene: &Scene, bars: &[(f64, u32)], stat: &Stat) -> Html {
     }
 }
 
-/// Which range a length of so many seconds is in: two to each doubling, cut in the middle.
-fn bucket(length: f64) -> i64 {
-    let micros = ((length * 1e6 + 0.5) as u64).max(2);
-    let doubling = i64::from(63 - micros.leading_zeros());
-    2 * doubling + (micros >> (doubling - 1) & 1) as i64
+/// Returns the bucket index for a duration. Each range between two powers of two microseconds is split into two equal buckets.
+fn bucket(seconds: f64) -> i64 {
+    let micros = ((seconds * 1e6 + 0.5) as u64).max(2);
+    let exponent = i64::from(63 - micros.leading_zeros());
+    2 * exponent + (micros >> (exponent - 1) & 1) as i64
 }
 
-/// Where a range begins and where the next one does, in microseconds.
-fn edges(range: i64) -> (f64, f64) {
-    let at = |range: i64| {
-        let whole = (1_u64 << (range / 2).clamp(0, 62)) as f64;
-        if range % 2 == 0 { whole } else { whole * 1.5 }
+/// Returns a bucket's inclusive lower and exclusive upper bound, in microseconds.
+fn edges(bucket_index: i64) -> (f64, f64) {
+    let lower_edge = |bucket_index: i64| {
+        let power_of_two = (1_u64 << (bucket_index / 2).clamp(0, 62)) as f64;
+        if bucket_index % 2 == 0 { power_of_two } else { power_of_two * 1.5 }
     };
-    (at(range), at(range + 1))
+    (lower_edge(bucket_index), lower_edge(bucket_index + 1))
 }
 
-/// The lower edge of the bar that ends at `upper`, seconds.
+/// Returns the lower bound of the bar that ends at `upper`, in seconds.
 fn lower(upper: f64) -> f64 {
     edges(bucket(upper)).0 / 1e6
 }
@@ -88,23 +88,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn ranges_follow_one_another_without_gap() {
-        for range_of in 4..80 {
-            let (low, high) = edges(range_of);
-            assert_eq!(bucket(low / 1e6), range_of);
-            assert_eq!(bucket((high - 1.0) / 1e6), range_of);
-            assert_eq!(edges(range_of + 1).0, high);
+    fn buckets_are_contiguous() {
+        for bucket_index in 4..80 {
+            let (low, high) = edges(bucket_index);
+            assert_eq!(bucket(low / 1e6), bucket_index);
+            assert_eq!(bucket((high - 1.0) / 1e6), bucket_index);
+            assert_eq!(edges(bucket_index + 1).0, high);
         }
     }
 
     #[test]
-    fn the_bars_of_a_run_are_ranges_of_their_own() {
+    fn bars_of_a_run_fall_into_distinct_buckets() {
         let mut session =
             switchyard::session::Session::new(switchyard::builtin::scenario("playground").unwrap()).unwrap();
         session.seek(switchyard::clock::Time(60_000_000));
         let bars = session.view().metrics.series.latency.bars;
-        let ranges: Vec<_> = bars.iter().map(|(upper, _)| bucket(*upper)).collect();
-        assert!(ranges.len() > 5, "{bars:?}");
-        assert!(ranges.is_sorted_by(|a, b| a < b), "{bars:?}");
+        let buckets: Vec<_> = bars.iter().map(|(upper, _)| bucket(*upper)).collect();
+        assert!(buckets.len() > 5, "{bars:?}");
+        assert!(buckets.is_sorted_by(|a, b| a < b), "{bars:?}");
     }
 }

@@ -1,6 +1,6 @@
-//! Paints the space-time diagram on its canvas: all of it, whenever time or what is pointed at changes, and never else.
+//! Paints the space-time diagram on its canvas. The whole canvas is repainted, but only on a change such as a new time or highlighted event.
 //!
-//! Strokes of one look are one path, so that a thousand messages are a few calls.
+//! Lines of the same style are batched into one path, so a thousand messages need only a few strokes.
 
 use crate::widgets::colour::Colours;
 use std::collections::BTreeMap;
@@ -17,27 +17,30 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
 /// The height of the time axis, in pixels.
-pub const AXIS: f64 = 18.0;
-const TURN: f64 = std::f64::consts::TAU;
+/*>>AXIS_HEIGHT*/ pub const AXIS: f64 = 18.0;
+/*>>FULL_CIRCLE*/ const TURN: f64 = std::f64::consts::TAU;
 
-/// Everything that is on one picture.
+/// The data needed to paint one frame of the diagram.
 pub struct Picture<'a> {
     pub window: Window,
     pub now: Time,
-    /// How far the run is known.
+    /// The time up to which the run has been simulated.
     pub known_until: Time,
     pub rows: &'a Rows,
     pub marks: &'a Marks,
     pub intervals: &'a [Interval],
     pub trace: &'a Trace,
-    /// Classes by task.
+    /// The class of each task, indexed by task ID.
     pub classes: &'a [ClassId],
-    /// What is looked at.
+    /// The selected task.
     pub task: Option<TaskId>,
+    /// The row of the selected participant.
     pub row: Option<usize>,
-    pub picked: Option<Seq>,
-    /// What is pointed at, with its causes.
+    /// The selected event.
+    /*>>selected_event*/ pub picked: Option<Seq>,
+    /// The causal past and future of the hovered or focused event.
     pub cone: Option<&'a Cone>,
+    /// The hovered or focused event, followed by its chain of causes.
     pub chain: &'a [Seq],
 }
 
@@ -48,53 +51,53 @@ pub struct Canvas {
     pub height: f64,
 }
 
-/// How a line is drawn: its colour, its width in quarters of a pixel, its opacity in percent, and whether it is dashed.
+/// A line style: colour, width in quarter pixels, opacity in percent, and whether the line is dashed.
 type Style<'a> = (&'a str, u8, u8, bool);
 
 impl Canvas {
-    /// The canvas, as sharp as the screen is.
-    pub fn of(element: &HtmlCanvasElement) -> Option<Self> {
+    /// Wraps `element`, scaling its resolution to the device pixel ratio (at most 3).
+    /*>>from_element*/ pub fn of(element: &HtmlCanvasElement) -> Option<Self> {
         let width = f64::from(element.client_width());
         let height = f64::from(element.client_height());
-        let dots = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, 3.0);
-        let wide = (width * dots) as u32;
-        let high = (height * dots) as u32;
-        if (element.width(), element.height()) != (wide, high) {
-            element.set_width(wide);
-            element.set_height(high);
+        let pixel_ratio = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, 3.0);
+        let pixel_width = (width * pixel_ratio) as u32;
+        let pixel_height = (height * pixel_ratio) as u32;
+        if (element.width(), element.height()) != (pixel_width, pixel_height) {
+            element.set_width(pixel_width);
+            element.set_height(pixel_height);
         }
         let context: CanvasRenderingContext2d = element.get_context("2d").ok()??.dyn_into().ok()?;
-        context.set_transform(dots, 0.0, 0.0, dots, 0.0, 0.0).ok()?;
+        context.set_transform(pixel_ratio, 0.0, 0.0, pixel_ratio, 0.0, 0.0).ok()?;
         Some(Self { context, width, height })
     }
 
-    /// The height of a lane.
+    /// Returns the height of one lane.
     pub fn lane_height(&self, rows: &Rows) -> f64 {
         (self.height - AXIS) / rows.owners.len().max(1) as f64
     }
 
-    /// The middle of a lane.
+    /// Returns the y coordinate of the centre of lane `row`.
     pub fn y(&self, rows: &Rows, row: usize) -> f64 {
         AXIS + self.lane_height(rows) * (row as f64 + 0.5)
     }
 
-    /// The place of a moment.
+    /// Returns the x coordinate of time `at`.
     pub fn x(&self, window: &Window, at: Time) -> f64 {
         window.fraction(at) * self.width
     }
 
-    /// Paints all of it.
+    /// Clears the canvas and paints the whole diagram.
     pub fn paint(&self, colours: &Colours, picture: &Picture) {
-        let pen = &self.context;
-        // Where there is room for another part of the page only, there is nothing to paint on.
+        let context = &self.context;
+        // The canvas is collapsed when another part of the page takes all the space.
         if self.width < 40.0 {
             return;
         }
-        pen.set_global_alpha(1.0);
-        pen.clear_rect(0.0, 0.0, self.width, self.height);
+        context.set_global_alpha(1.0);
+        context.clear_rect(0.0, 0.0, self.width, self.height);
         self.background(colours, picture);
-        for stretch in picture.intervals {
-            self.interval(colours, picture, stretch);
+        for interval in picture.intervals {
+            self.interval(colours, picture, interval);
         }
         if let Some(cone) = picture.cone {
             self.cone(colours, picture, cone);
@@ -107,68 +110,68 @@ impl Canvas {
         self.cause_chain(colours, picture);
     }
 
-    /// The time axis, and the lanes under it.
+    /// Paints the time axis, the lane lines and the highlight of the selected lane.
     fn background(&self, colours: &Colours, picture: &Picture) {
-        let pen = &self.context;
-        let lane = self.lane_height(picture.rows);
+        let context = &self.context;
+        let lane_height = self.lane_height(picture.rows);
         if let Some(row) = picture.row {
             self.fill(&colours.accent, 0.09);
-            pen.fill_rect(0.0, AXIS + row as f64 * lane, self.width, lane);
+            context.fill_rect(0.0, AXIS + row as f64 * lane_height, self.width, lane_height);
         }
         let labels = ticks::time_ticks(picture.window.from, picture.window.to(), (self.width / 110.0).max(2.0) as u64);
-        pen.begin_path();
+        context.begin_path();
         for row in 0..picture.rows.owners.len() {
             let y = self.y(picture.rows, row).round() + 0.5;
-            pen.move_to(0.0, y);
-            pen.line_to(self.width, y);
+            context.move_to(0.0, y);
+            context.line_to(self.width, y);
         }
         for (at, _) in &labels {
             let x = self.x(&picture.window, *at).round() + 0.5;
-            pen.move_to(x, AXIS);
-            pen.line_to(x, self.height);
+            context.move_to(x, AXIS);
+            context.line_to(x, self.height);
         }
         self.stroke((&colours.line, 4, 100, false));
         self.fill(&colours.soft, 1.0);
-        pen.set_font(&format!("11px {}", colours.font_family));
-        pen.set_text_align("center");
-        pen.set_text_baseline("middle");
+        context.set_font(&format!("11px {}", colours.font_family));
+        context.set_text_align("center");
+        context.set_text_baseline("middle");
         for (at, label) in &labels {
             let x = self.x(&picture.window, *at).min(self.width - 18.0).max(18.0);
-            // A label that the canvas does not draw leaves its line.
-            let _ = pen.fill_text(label, x, AXIS / 2.0);
+            // If drawing a label fails, its grid line is still shown.
+            let _ = context.fill_text(label, x, AXIS / 2.0);
         }
     }
 
-    fn interval(&self, colours: &Colours, picture: &Picture, stretch: &Interval) {
-        let pen = &self.context;
-        let left = self.x(&picture.window, stretch.from).max(-4.0);
-        // What has no end yet goes on as far as anything is known.
-        let to = if stretch.to == Time::NEVER { picture.known_until.max(picture.now) } else { stretch.to };
+    fn interval(&self, colours: &Colours, picture: &Picture, interval: &Interval) {
+        let context = &self.context;
+        let left = self.x(&picture.window, interval.from).max(-4.0);
+        // An open interval extends to the latest simulated time.
+        let to = if interval.to == Time::NEVER { picture.known_until.max(picture.now) } else { interval.to };
         let right = self.x(&picture.window, to).min(self.width + 4.0);
         if right <= left {
             return;
         }
-        let lane = self.lane_height(picture.rows);
-        let y = self.y(picture.rows, stretch.row);
-        let bar = |part: f64| pen.fill_rect(left, y - lane * part / 2.0, (right - left).max(1.0), lane * part);
-        match stretch.state {
+        let lane_height = self.lane_height(picture.rows);
+        let y = self.y(picture.rows, interval.row);
+        let bar = |fraction: f64| context.fill_rect(left, y - lane_height * fraction / 2.0, (right - left).max(1.0), lane_height * fraction);
+        match interval.state {
             LaneState::Role(term, Role::Leader) => {
                 self.fill(colours.term(term - 1), 0.34);
                 bar(0.78);
             }
             LaneState::Role(term, Role::Candidate | Role::PreCandidate) => {
-                // Striped, as in the panel of terms.
+                // Candidates are striped, as in the terms panel.
                 self.fill(colours.term(term.saturating_sub(1)), 0.5);
                 let mut x = left;
                 while x < right {
-                    pen.fill_rect(x, y - lane * 0.39, 3.0_f64.min(right - x), lane * 0.78);
+                    context.fill_rect(x, y - lane_height * 0.39, 3.0_f64.min(right - x), lane_height * 0.78);
                     x += 6.0;
                 }
             }
             LaneState::Role(_, Role::Follower) => {}
             LaneState::Down => {
                 self.fill(&colours.panel, 1.0);
-                pen.fill_rect(left, y - 1.5, right - left, 3.0);
+                context.fill_rect(left, y - 1.5, right - left, 3.0);
                 self.path([(left, y, right, y)]);
                 self.stroke((&colours.bad, 5, 80, true));
             }
@@ -180,9 +183,9 @@ impl Canvas {
         }
     }
 
-    /// The causal past and future as a light cone: on each lane everything up to a point, and everything from one on.
+    /// Shades the light cone: on each lane, everything up to the last event of the causal past and from the first event of the causal future.
     fn cone(&self, colours: &Colours, picture: &Picture, cone: &Cone) {
-        let lane = self.lane_height(picture.rows);
+        let lane_height = self.lane_height(picture.rows);
         let mut past = BTreeMap::new();
         let mut future = BTreeMap::new();
         let at = |seq: &Seq| picture.trace.get(*seq).map(|event| event.at);
@@ -195,46 +198,46 @@ impl Canvas {
         self.fill(&colours.accent, 0.15);
         for (row, at) in past {
             let x = self.x(&picture.window, at).min(self.width).max(0.0);
-            self.context.fill_rect(0.0, AXIS + row as f64 * lane, x, lane);
+            self.context.fill_rect(0.0, AXIS + row as f64 * lane_height, x, lane_height);
         }
         self.fill(colours.class(1), 0.17);
         for (row, at) in future {
             let x = self.x(&picture.window, at).min(self.width).max(0.0);
-            self.context.fill_rect(x, AXIS + row as f64 * lane, self.width - x, lane);
+            self.context.fill_rect(x, AXIS + row as f64 * lane_height, self.width - x, lane_height);
         }
     }
 
     fn lines(&self, colours: &Colours, picture: &Picture) {
-        let mut looks: BTreeMap<Style, Vec<[f64; 4]>> = BTreeMap::new();
+        let mut lines_by_style: BTreeMap<Style, Vec<[f64; 4]>> = BTreeMap::new();
         let mut crosses = Vec::new();
         for line in &picture.marks.lines {
             let ends = self.line_endpoints(picture, line);
             if line.lost {
                 crosses.push((ends[2], ends[3]));
             }
-            looks.entry(self.line_style(colours, picture, line)).or_default().push(ends);
+            lines_by_style.entry(self.line_style(colours, picture, line)).or_default().push(ends);
         }
-        for (look, ends) in looks {
+        for (style, ends) in lines_by_style {
             self.path(ends.into_iter().map(|[x1, y1, x2, y2]| (x1, y1, x2, y2)));
-            self.stroke(look);
+            self.stroke(style);
         }
-        let arm = 3.4;
+        let cross_radius = 3.4;
         self.path(
             crosses
                 .iter()
-                .flat_map(|(x, y)| [(x - arm, y - arm, x + arm, y + arm), (x - arm, y + arm, x + arm, y - arm)]),
+                .flat_map(|(x, y)| [(x - cross_radius, y - cross_radius, x + cross_radius, y + cross_radius), (x - cross_radius, y + cross_radius, x + cross_radius, y - cross_radius)]),
         );
         self.stroke((&colours.bad, 8, 100, false));
     }
 
-    /// Where a line begins and ends: one that is lost ends three quarters of the way, where its cross stands.
+    /// Returns `[x1, y1, x2, y2]` for a message's line. The line of a lost message stops at three quarters of its length, where the cross is drawn.
     pub fn line_endpoints(&self, picture: &Picture, line: &Line) -> [f64; 4] {
         let x1 = self.x(&picture.window, line.times.0);
         let y1 = self.y(picture.rows, line.rows.0);
         let x2 = self.x(&picture.window, line.times.1);
         let y2 = self.y(picture.rows, line.rows.1);
-        let part = if line.lost { 0.75 } else { 1.0 };
-        [x1, y1, x1 + (x2 - x1) * part, y1 + (y2 - y1) * part]
+        let fraction = if line.lost { 0.75 } else { 1.0 };
+        [x1, y1, x1 + (x2 - x1) * fraction, y1 + (y2 - y1) * fraction]
     }
 
     fn line_style<'a>(&self, colours: &'a Colours, picture: &Picture, line: &Line) -> Style<'a> {
@@ -273,7 +276,7 @@ impl Canvas {
     }
 
     fn dot(&self, colours: &Colours, picture: &Picture, dot: &Dot) {
-        let pen = &self.context;
+        let context = &self.context;
         let x = self.x(&picture.window, dot.at);
         let y = self.y(picture.rows, dot.row);
         let class = dot.task.and_then(|task| picture.classes.get(task.index()));
@@ -285,47 +288,47 @@ impl Canvas {
         });
         let faded = outside || (picture.task.is_some() && dot.task != picture.task && dot.weight == Weight::Plain);
         let disc = |radius: f64| {
-            pen.begin_path();
-            // An arc of a positive radius is always taken.
-            let _ = pen.arc(x, y, radius, 0.0, TURN);
-            pen.fill();
+            context.begin_path();
+            // `arc` cannot fail for a positive radius.
+            let _ = context.arc(x, y, radius, 0.0, TURN);
+            context.fill();
         };
-        let strength = if faded { 0.22 } else { 1.0 };
+        let opacity = if faded { 0.22 } else { 1.0 };
         match dot.weight {
             Weight::Light => {
-                self.fill(&colours.soft, 0.5 * strength);
+                self.fill(&colours.soft, 0.5 * opacity);
                 disc(1.3);
             }
             Weight::Plain => {
-                self.fill(class.map_or(&colours.text, |class| colours.class(class.0)), strength);
+                self.fill(class.map_or(&colours.text, |class| colours.class(class.0)), opacity);
                 disc(2.5);
             }
             Weight::Elected => {
-                self.fill(&colours.text, strength);
-                pen.begin_path();
-                for (place, (dx, dy)) in
+                self.fill(&colours.text, opacity);
+                context.begin_path();
+                for (index, (dx, dy)) in
                     [(-6.0, 4.0), (-7.0, -4.0), (-3.0, 0.0), (0.0, -6.0), (3.0, 0.0), (7.0, -4.0), (6.0, 4.0)]
                         .into_iter()
                         .enumerate()
                 {
-                    if place == 0 { pen.move_to(x + dx, y + dy) } else { pen.line_to(x + dx, y + dy) }
+                    if index == 0 { context.move_to(x + dx, y + dy) } else { context.line_to(x + dx, y + dy) }
                 }
-                pen.close_path();
-                pen.fill();
+                context.close_path();
+                context.fill();
             }
             Weight::Fault => {
-                let arm = 4.5;
-                self.path([(x - arm, y - arm, x + arm, y + arm), (x - arm, y + arm, x + arm, y - arm)]);
-                self.stroke((&colours.bad, 11, (strength * 100.0) as u8, false));
+                let cross_radius = 4.5;
+                self.path([(x - cross_radius, y - cross_radius, x + cross_radius, y + cross_radius), (x - cross_radius, y + cross_radius, x + cross_radius, y - cross_radius)]);
+                self.stroke((&colours.bad, 11, (opacity * 100.0) as u8, false));
             }
             Weight::Recovery => {
                 self.path([(x, y - 5.0, x, y + 5.0)]);
-                self.stroke((&colours.good, 11, (strength * 100.0) as u8, false));
+                self.stroke((&colours.good, 11, (opacity * 100.0) as u8, false));
             }
         }
     }
 
-    /// What is only known to come is paler, and a line stands where it is now.
+    /// Dims the area after the current time and draws a vertical line at that time.
     fn playhead(&self, colours: &Colours, picture: &Picture) {
         let x = self.x(&picture.window, picture.now);
         let height = self.height - AXIS;
@@ -337,26 +340,26 @@ impl Canvas {
         self.context.fill_rect(x - 1.0, AXIS, 2.0, height);
     }
 
-    /// The thread of causes, ring by ring, and the event that was picked.
+    /// Paints the chain of causes as connected rings, and circles the highlighted and selected events.
     fn cause_chain(&self, colours: &Colours, picture: &Picture) {
-        let place = |seq: Seq| {
+        let position = |seq: Seq| {
             let event = picture.trace.get(seq)?;
             Some((self.x(&picture.window, event.at), self.y(picture.rows, picture.rows.of_site(event.site)?)))
         };
-        let points: Vec<_> = picture.chain.iter().filter_map(|seq| place(*seq)).collect();
+        let points: Vec<_> = picture.chain.iter().filter_map(|seq| position(*seq)).collect();
         self.path(points.windows(2).map(|pair| (pair[0].0, pair[0].1, pair[1].0, pair[1].1)));
         self.stroke((&colours.text, 6, 85, false));
-        let ring = |(x, y): (f64, f64), radius: f64, look: Style| {
+        let ring = |(x, y): (f64, f64), radius: f64, style: Style| {
             self.context.begin_path();
-            // As above.
+            // `arc` cannot fail for a positive radius.
             let _ = self.context.arc(x, y, radius, 0.0, TURN);
-            self.stroke(look);
+            self.stroke(style);
         };
         points.iter().skip(1).for_each(|point| ring(*point, 3.5, (&colours.text, 6, 85, false)));
-        if let Some(point) = picture.cone.and_then(|cone| place(cone.of)) {
+        if let Some(point) = picture.cone.and_then(|cone| position(cone.of)) {
             ring(point, 6.0, (&colours.text, 8, 100, false));
         }
-        if let Some(point) = picture.picked.and_then(place) {
+        if let Some(point) = picture.picked.and_then(position) {
             ring(point, 7.0, (&colours.accent, 9, 100, false));
         }
     }
@@ -370,18 +373,18 @@ impl Canvas {
     }
 
     fn stroke(&self, (colour, width, opacity, dashed): Style) {
-        let pen = &self.context;
-        pen.set_stroke_style_str(colour);
-        pen.set_line_width(f64::from(width) / 4.0);
-        pen.set_global_alpha(f64::from(opacity) / 100.0);
+        let context = &self.context;
+        context.set_stroke_style_str(colour);
+        context.set_line_width(f64::from(width) / 4.0);
+        context.set_global_alpha(f64::from(opacity) / 100.0);
         let dashes = js_sys::Array::new();
         if dashed {
             dashes.push(&JsValue::from(4));
             dashes.push(&JsValue::from(3));
         }
-        // Two positive lengths, or none, are always taken.
-        let _ = pen.set_line_dash(&dashes);
-        pen.stroke();
+        // `set_line_dash` cannot fail for an empty list or two positive lengths.
+        let _ = context.set_line_dash(&dashes);
+        context.stroke();
     }
 
     fn fill(&self, colour: &str, opacity: f64) {

@@ -8,26 +8,27 @@ use switchyard::trace::Event;
 use web_sys::HtmlCanvasElement;
 use yew::Context;
 
-/// How near the pointer has to be to an event and to a message, in pixels.
-const NEAR_DOT: f64 = 8.0;
-const NEAR_LINE: f64 = 5.0;
+/// Maximum distance in pixels at which the pointer hits an event's dot.
+/*>>DOT_HIT_DISTANCE*/ const NEAR_DOT: f64 = 8.0;
+/// Maximum distance in pixels at which the pointer hits a message's line.
+/*>>LINE_HIT_DISTANCE*/ const NEAR_LINE: f64 = 5.0;
 
-/// Where an arrow leads.
+/// The destination of an arrow key press.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ArrowTarget {
-    /// To the event before on the same lane.
+    /// The previous event on the same lane.
     Back,
-    /// To the next.
+    /// The next event on the same lane.
     Forward,
-    /// To the lane above.
+    /// The nearest event on a lane above.
     Up,
-    /// To the lane below.
+    /// The nearest event on a lane below.
     Down,
 }
 
 impl ArrowTarget {
-    /// The arrow of a key.
-    pub fn of_key(key: &str) -> Option<Self> {
+    /// Returns the destination for a key name, or `None` if it is not an arrow key.
+    /*>>from_key*/ pub fn of_key(key: &str) -> Option<Self> {
         Some(match key {
             "ArrowLeft" => Self::Back,
             "ArrowRight" => Self::Forward,
@@ -39,7 +40,7 @@ impl ArrowTarget {
 }
 
 impl SpaceTime {
-    /// The event under the pointer: one on a lane, else a message, by its end where that is nearer.
+    /// Returns the event under the pointer. A hit on a message's line yields the event at the nearer end.
     pub(super) fn event_at(&self, cx: &Context<Self>, x: f64, y: f64) -> Option<Seq> {
         let canvas = Canvas::of(&self.canvas.cast::<HtmlCanvasElement>()?)?;
         let session = cx.props().frame.session();
@@ -52,15 +53,15 @@ impl SpaceTime {
         let lines = self.marks.lines.iter().map(|line| {
             let from = (canvas.x(&window, line.times.0), canvas.y(&self.rows, line.rows.0));
             let to = (canvas.x(&window, line.times.1), canvas.y(&self.rows, line.rows.1));
-            let (distance, along) = distance((x, y), from, to);
-            let seq = line.end.filter(|_| along > 0.5).unwrap_or(line.sent);
+            let (distance, fraction) = distance((x, y), from, to);
+            let seq = line.end.filter(|_| fraction > 0.5).unwrap_or(line.sent);
             (distance / NEAR_LINE, seq)
         });
-        let near = dots.chain(lines).filter(|(distance, _)| *distance <= 1.0);
-        near.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, seq)| seq)
+        let hits = dots.chain(lines).filter(|(distance, _)| *distance <= 1.0);
+        hits.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, seq)| seq)
     }
 
-    /// Where the keyboard begins: at what was picked, else at what happened last.
+    /// Returns the event at which keyboard navigation starts: the selected event, or else the latest one.
     pub(super) fn initial_target(&self, cx: &Context<Self>) -> Option<Seq> {
         let scene = cx.props();
         let (first, end) = self.marks.range;
@@ -69,25 +70,25 @@ impl SpaceTime {
         scene.ui.selected_event.or(last).filter(|seq| (first..end).contains(seq))
     }
 
-    /// The event that lies this way, within what is shown.
-    pub(super) fn neighbour_event(&self, cx: &Context<Self>, way: ArrowTarget) -> Option<Seq> {
+    /// Returns the next visible event in `direction` from the highlighted one.
+    pub(super) fn neighbour_event(&self, cx: &Context<Self>, direction: ArrowTarget) -> Option<Seq> {
         let session = cx.props().frame.session();
         let trace = session.trace();
-        let here = trace.get(self.target.as_ref()?.seq)?;
+        let current = trace.get(self.target.as_ref()?.seq)?;
         let (first, end) = self.marks.range;
-        let row = self.rows.of_site(here.site)?;
+        let row = self.rows.of_site(current.site)?;
         let shown = || trace.since(first).take((end.0 - first.0) as usize);
-        let in_row = |event: &&Event, wanted: usize| self.rows.of_site(event.site) == Some(wanted);
-        let nearest = |wanted: usize| {
-            let others = shown().filter(|event| in_row(event, wanted));
-            others.min_by_key(|event| (event.at.0.abs_diff(here.at.0), Reverse(event.seq))).map(|event| event.seq)
+        let in_row = |event: &&Event, target_row: usize| self.rows.of_site(event.site) == Some(target_row);
+        let nearest = |target_row: usize| {
+            let others = shown().filter(|event| in_row(event, target_row));
+            others.min_by_key(|event| (event.at.0.abs_diff(current.at.0), Reverse(event.seq))).map(|event| event.seq)
         };
-        match way {
+        match direction {
             ArrowTarget::Back => {
-                shown().rev().find(|event| event.seq < here.seq && in_row(event, row)).map(|event| event.seq)
+                shown().rev().find(|event| event.seq < current.seq && in_row(event, row)).map(|event| event.seq)
             }
             ArrowTarget::Forward => {
-                shown().find(|event| event.seq > here.seq && in_row(event, row)).map(|event| event.seq)
+                shown().find(|event| event.seq > current.seq && in_row(event, row)).map(|event| event.seq)
             }
             ArrowTarget::Up => (0..row).rev().find_map(nearest),
             ArrowTarget::Down => (row + 1..self.rows.owners.len()).find_map(nearest),
@@ -95,14 +96,14 @@ impl SpaceTime {
     }
 }
 
-/// How far a point is from a stretch of line, and how far along that is as a share of it.
+/// Returns the distance from `point` to a line segment, and the position of the closest point as a fraction of the segment.
 fn distance(point: (f64, f64), from: (f64, f64), to: (f64, f64)) -> (f64, f64) {
     let (dx, dy) = (to.0 - from.0, to.1 - from.1);
-    let length = (dx * dx + dy * dy).max(1e-9);
-    let along = (((point.0 - from.0) * dx + (point.1 - from.1) * dy) / length).clamp(0.0, 1.0);
-    let nx = from.0 + dx * along - point.0;
-    let ny = from.1 + dy * along - point.1;
-    ((nx * nx + ny * ny).sqrt(), along)
+    let length_squared = (dx * dx + dy * dy).max(1e-9);
+    let fraction = (((point.0 - from.0) * dx + (point.1 - from.1) * dy) / length_squared).clamp(0.0, 1.0);
+    let nx = from.0 + dx * fraction - point.0;
+    let ny = from.1 + dy * fraction - point.1;
+    ((nx * nx + ny * ny).sqrt(), fraction)
 }
 
 #[cfg(test)]
@@ -110,7 +111,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_point_is_as_far_as_its_foot_on_the_line() {
+    fn distance_is_measured_to_the_closest_point_of_the_segment() {
         assert_eq!(distance((5.0, 3.0), (0.0, 0.0), (10.0, 0.0)), (3.0, 0.5));
         assert_eq!(distance((13.0, 4.0), (0.0, 0.0), (10.0, 0.0)), (5.0, 1.0));
         assert_eq!(distance((3.0, 4.0), (0.0, 0.0), (0.0, 0.0)), (5.0, 0.0));

@@ -1,4 +1,4 @@
-//! The files of a folder that is dropped, by the browser's File and Directory Entries API.
+//! Lists the files of a dropped folder through the browser's File and Directory Entries API.
 
 use super::{FILES_MAX, call, get};
 use js_sys::{Array, Promise};
@@ -7,11 +7,12 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{DataTransfer, File};
 
-/// How deep folders are searched, and how many entries are looked at: links may lead in circles.
+/// Maximum folder depth to search. The search is bounded because links may form cycles.
 const DEPTH_MAX: usize = 6;
+/// Maximum number of directory entries to visit.
 const ENTRIES_MAX: usize = 10 * FILES_MAX;
 
-/// What is dropped, when a folder is among it. The browser gives entries only while the event lasts.
+/// Returns the dropped entries if they include a folder. The browser provides entries only during the drop event.
 pub fn entries(data: &DataTransfer) -> Option<Vec<JsValue>> {
     let items = get(data, "items").unchecked_into::<Array>();
     let entries: Vec<JsValue> =
@@ -19,12 +20,12 @@ pub fn entries(data: &DataTransfer) -> Option<Vec<JsValue>> {
     entries.iter().any(is_folder).then_some(entries)
 }
 
-/// The files in YAML or JSON below some entries; `None` when there are too many entries. Hidden ones are left out.
+/// Returns the YAML and JSON files under `entries`, skipping hidden ones, or `None` if there are too many entries.
 pub async fn files(entries: Vec<JsValue>) -> Option<Vec<File>> {
-    let mut open: Vec<(JsValue, usize)> = entries.into_iter().map(|entry| (entry, 0)).collect();
+    let mut pending: Vec<(JsValue, usize)> = entries.into_iter().map(|entry| (entry, 0)).collect();
     let mut found = Vec::new();
-    let mut left = ENTRIES_MAX;
-    while let Some((entry, depth)) = open.pop() {
+    let mut entries_left = ENTRIES_MAX;
+    while let Some((entry, depth)) = pending.pop() {
         let name = get(&entry, "name").as_string().unwrap_or_default();
         if depth > 0 && name.starts_with('.') {
             continue;
@@ -34,14 +35,14 @@ pub async fn files(entries: Vec<JsValue>) -> Option<Vec<File>> {
                 found.extend(call_with_callbacks(&entry, "file").await.map(JsCast::unchecked_into));
             }
         } else if let Some(reader) = call_method(&entry, "createReader").filter(|_| depth <= DEPTH_MAX) {
-            // A reader gives some entries at a time, and none at the end.
-            while let Some(some) = call_with_callbacks(&reader, "readEntries")
+            // `readEntries` returns entries in batches and ends with an empty batch.
+            while let Some(batch) = call_with_callbacks(&reader, "readEntries")
                 .await
                 .map(JsCast::unchecked_into::<Array>)
-                .filter(|it| it.length() > 0)
+                .filter(|batch| batch.length() > 0)
             {
-                left = left.checked_sub(some.length() as usize)?;
-                open.extend(some.iter().map(|entry| (entry, depth + 1)));
+                entries_left = entries_left.checked_sub(batch.length() as usize)?;
+                pending.extend(batch.iter().map(|entry| (entry, depth + 1)));
             }
         }
     }
@@ -52,16 +53,16 @@ fn is_folder(entry: &JsValue) -> bool {
     get(entry, "isDirectory").as_bool() == Some(true)
 }
 
-fn call_method(owner: &JsValue, method: &str) -> Option<JsValue> {
-    call(owner, method, &JsValue::UNDEFINED, &JsValue::UNDEFINED)
+fn call_method(object: &JsValue, method: &str) -> Option<JsValue> {
+    call(object, method, &JsValue::UNDEFINED, &JsValue::UNDEFINED)
 }
 
-/// What a method gives to its first callback; `None` when it calls its second.
-async fn call_with_callbacks(owner: &JsValue, method: &str) -> Option<JsValue> {
-    let promise = Promise::new(&mut |done, failed| {
-        if call(owner, method, &done, &failed).is_none() {
+/// Calls a method that takes a success and an error callback. Returns the success value, or `None` on error.
+async fn call_with_callbacks(object: &JsValue, method: &str) -> Option<JsValue> {
+    let promise = Promise::new(&mut |resolve, reject| {
+        if call(object, method, &resolve, &reject).is_none() {
             // Rejecting a promise does not fail.
-            let _ = failed.call0(&JsValue::NULL);
+            let _ = reject.call0(&JsValue::NULL);
         }
     });
     JsFuture::from(promise).await.ok()

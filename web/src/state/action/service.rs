@@ -1,4 +1,4 @@
-//! The rules of verbs on services.
+//! Commands for actions on services.
 
 use super::node::allowed_command;
 use super::{ActionContext, refuse};
@@ -8,26 +8,26 @@ use switchyard::scenario::{Image, Input, Rollout};
 use switchyard::view::ServiceView;
 use switchyard_picture::text::Text;
 
-fn selected_service<'a>(s: &ActionContext<'a>) -> Result<&'a ServiceView, String> {
-    let service = match s.selected {
-        Selected::Service(id) => s.frame.service(id),
+fn selected_service<'a>(context: &ActionContext<'a>) -> Result<&'a ServiceView, String> {
+    let service = match context.selected {
+        Selected::Service(id) => context.frame.service(id),
         _ => None,
     };
-    service.ok_or_else(|| s.lang.translate(Text::SelectServiceFirst).to_owned())
+    service.ok_or_else(|| context.lang.translate(Text::SelectServiceFirst).to_owned())
 }
 
-/// One container more, or one fewer.
-pub(super) fn scale(s: &ActionContext, by: i16) -> Result<Command, String> {
-    let service = selected_service(s)?;
-    match service.desired.checked_add_signed(by) {
-        Some(replicas) => allowed_command(s, Input::Scale { service: service.name.clone(), replicas }),
-        None => refuse(s, Text::NoContainers),
+/// Changes the desired replica count of the selected service by `delta`.
+pub(super) fn scale(context: &ActionContext, delta: i16) -> Result<Command, String> {
+    let service = selected_service(context)?;
+    match service.desired.checked_add_signed(delta) {
+        Some(replicas) => allowed_command(context, Input::Scale { service: service.name.clone(), replicas }),
+        None => refuse(context, Text::NoContainers),
     }
 }
 
-/// The selected service gets its image anew, as the next version: its containers are replaced a few at a time.
-pub(super) fn roll_out(s: &ActionContext) -> Result<Command, String> {
-    let service = selected_service(s)?;
+/// Starts a rolling update of the selected service to a new version with the same image.
+pub(super) fn roll_out(context: &ActionContext) -> Result<Command, String> {
+    let service = selected_service(context)?;
     let image = Image { name: service.image.clone(), size: 0.0 };
-    allowed_command(s, Input::Update(Rollout { service: service.name.clone(), image, fails: None }))
+    allowed_command(context, Input::Update(Rollout { service: service.name.clone(), image, fails: None }))
 }

@@ -1,6 +1,4 @@
-//! Liveness of tabs, by Web Locks. Each holds a lock of the browser under its number as long as it lives; the browser lets go
-//! of it when the tab is closed or crashes. Where there are no locks, as on an address without https, every tab counts as
-//! gone: then the worst is an offer of what another tab still has.
+//! Detects open tabs with Web Locks. Each tab holds a lock named after its ID, which the browser releases when the tab closes or crashes. If locks are unavailable, as without HTTPS, all tabs count as closed. At worst the page then offers to restore a run that another tab still has.
 
 use js_sys::{Array, Function, Promise, Reflect};
 use std::collections::BTreeSet;
@@ -9,37 +7,37 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
-/// What the names of the locks begin with.
+/// The prefix of the lock names.
 const PREFIX: &str = "switchyard-tab-";
 
-// `web-sys` counts locks among what is not stable; browsers have had them since 2022.
+// `web-sys` marks Web Locks as unstable, although browsers have supported them since 2022.
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(js_namespace = ["navigator", "locks"], js_name = request, catch)]
-    fn request_lock(name: &str, held: &Function) -> Result<Promise, JsValue>;
+    fn request_lock(name: &str, callback: &Function) -> Result<Promise, JsValue>;
     #[wasm_bindgen(js_namespace = ["navigator", "locks"], js_name = query, catch)]
     fn query_locks() -> Result<Promise, JsValue>;
 }
 
-/// Says that the tab with this number is there, until it is no longer.
+/// Marks the tab `id` as open by holding its lock until the tab closes.
 pub fn hold_tab_lock(id: &str) {
     // A lock is held until this promise settles, which it never does.
     let forever = Closure::once_into_js(|| Promise::new(&mut |_, _| {}));
-    // Without locks, see above.
-    if let Ok(asked) = request_lock(&format!("{PREFIX}{id}"), forever.unchecked_ref()) {
-        // A refusal is no locks, too; it is heard here so that the browser does not complain of it.
-        wasm_bindgen_futures::spawn_local(async move { drop(JsFuture::from(asked).await) });
+    // The call fails if locks are unavailable, and the tab then counts as closed.
+    if let Ok(request) = request_lock(&format!("{PREFIX}{id}"), forever.unchecked_ref()) {
+        // A rejection also means that locks are unavailable. Await it to avoid an unhandled rejection warning.
+        wasm_bindgen_futures::spawn_local(async move { drop(JsFuture::from(request).await) });
     }
 }
 
-/// The numbers of the tabs that are there.
-pub async fn ids() -> BTreeSet<String> {
+/// Returns the IDs of the open tabs.
+/*>>open_tab_ids*/ pub async fn ids() -> BTreeSet<String> {
     held().await.unwrap_or_default()
 }
 
-async fn held() -> Result<BTreeSet<String>, JsValue> {
-    let told = JsFuture::from(query_locks()?).await?;
-    let held: Array = Reflect::get(&told, &"held".into())?.dyn_into()?;
+/*>>locked_tab_ids*/ async fn held() -> Result<BTreeSet<String>, JsValue> {
+    let snapshot = JsFuture::from(query_locks()?).await?;
+    let held: Array = Reflect::get(&snapshot, &"held".into())?.dyn_into()?;
     let names = held.iter().filter_map(|lock| Reflect::get(&lock, &"name".into()).ok()?.as_string());
     Ok(names.filter_map(|name| name.strip_prefix(PREFIX).map(str::to_owned)).collect())
 }

@@ -1,7 +1,6 @@
-//! The browser's database of kept runs: a store of entries, so that a list reads no links, and a store of links.
+//! The `IndexedDB` database of saved runs. Metadata and links are in separate object stores, so listing runs reads no links.
 //!
-//! Every transaction asks for all it wants at once and waits afterwards: nothing else is waited for in its midst, so the
-//! browser cannot close it early. What a browser refuses is a [`StorageError`], to be told in words.
+//! Each transaction issues all its requests before awaiting anything, so the browser cannot commit it early. Browser failures become a [`StorageError`], which can be shown to the user.
 
 use super::file::ImportedRun;
 use super::{RUNS_MAX, SavedRun, free_name, fresh_id};
@@ -16,31 +15,33 @@ use switchyard_picture::text::{Lang, Text};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::DomException;
 
-/// The database, its version, and its stores.
+/// The name of the database.
 const DATABASE: &str = "switchyard";
 const VERSION: u32 = 1;
+/// The object store of [`SavedRun`] metadata, keyed by run ID.
 const ENTRIES: &str = "entries";
+/// The object store of encoded links, keyed by run ID.
 const LINKS: &str = "links";
 
-/// Why something was not kept, or not found.
+/// A failure to save or load a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StorageError {
-    /// The browser does not let the page keep anything.
+    /// The browser denies the page access to storage.
     Forbidden,
-    /// There is no room.
+    /// The storage quota is exhausted.
     Full,
-    /// As many are saved as may be.
+    /// The limit on the number of saved runs would be exceeded.
     TooMany,
-    /// The run makes a text of so many characters.
+    /// The run's link is too long. Holds its length in characters.
     TooLong(usize),
-    /// It is not there any more.
+    /// The run no longer exists.
     NotFound,
-    /// Anything else, in the browser's words.
+    /// Any other failure, with the browser's message.
     Failed(String),
 }
 
 impl StorageError {
-    /// The same in a sentence.
+    /// Returns the localised error message.
     pub fn describe(&self, lang: Lang) -> String {
         match self {
             Self::Forbidden => lang.translate(Text::StoreForbidden).to_owned(),
@@ -48,11 +49,11 @@ impl StorageError {
             Self::TooMany => lang.fill(Text::StoreMany, &[&RUNS_MAX.to_string()]),
             Self::TooLong(length) => lang.fill(Text::StoreLong, &[&length.to_string(), &LINK_LIMIT.to_string()]),
             Self::NotFound => lang.translate(Text::StoreGone).to_owned(),
-            Self::Failed(words) => lang.fill(Text::StoreFailed, &[words]),
+            Self::Failed(message) => lang.fill(Text::StoreFailed, &[message]),
         }
     }
 
-    fn of(exception: &DomException) -> Self {
+    /*>>from_exception*/ fn of(exception: &DomException) -> Self {
         match exception.name().as_str() {
             "QuotaExceededError" => Self::Full,
             "SecurityError" | "NotAllowedError" | "InvalidStateError" => Self::Forbidden,
@@ -64,7 +65,7 @@ impl StorageError {
 impl From<Error> for StorageError {
     fn from(error: Error) -> Self {
         let thrown = match &error {
-            // A window without a database, as private ones once were.
+            // IndexedDB is missing, as it used to be in private windows.
             Error::IndexedDbNotFound(_) => return Self::Forbidden,
             Error::DomException(exception) => return Self::of(exception),
             Error::IndexedDbOpenFailed(thrown) | Error::TransactionOpenFailed(thrown) | Error::UpdateFailed(thrown) => {
@@ -76,29 +77,29 @@ impl From<Error> for StorageError {
     }
 }
 
-/// Everything that is kept.
+/// The metadata of all stored runs.
 #[derive(Default)]
 pub struct Listing {
-    /// The newest first.
+    /// The readable entries, newest first.
     pub entries: Vec<SavedRun>,
-    /// How many could not be read.
+    /// Number of entries that could not be parsed.
     pub unreadable_count: usize,
 }
 
-/// Milliseconds since 1970.
+/// Returns the milliseconds since the Unix epoch.
 pub fn now_ms() -> u64 {
     Date::now() as u64
 }
 
-/// A new key.
+/// Generates an ID for a new run.
 pub fn new_id() -> String {
     fresh_id(now_ms(), Math::random())
 }
 
-/// What is kept.
+/// Lists all stored runs, including autosaves.
 ///
 /// # Errors
-/// What the browser has against it.
+/// Returns an error if the browser refuses or fails to read the database.
 pub async fn entries() -> Result<Listing, StorageError> {
     let database = open().await?;
     let transaction = database.transaction(&[ENTRIES], TransactionMode::ReadOnly)?;
@@ -115,10 +116,10 @@ pub async fn entries() -> Result<Listing, StorageError> {
     Ok(listing)
 }
 
-/// The link of a kept run.
+/// Loads the encoded link of the run `id`.
 ///
 /// # Errors
-/// What the browser has against it; or the run is gone.
+/// Returns an error if the database cannot be read or the run no longer exists.
 pub async fn link(id: &str) -> Result<String, StorageError> {
     let database = open().await?;
     let transaction = database.transaction(&[LINKS], TransactionMode::ReadOnly)?;
@@ -127,10 +128,10 @@ pub async fn link(id: &str) -> Result<String, StorageError> {
     value.and_then(|value| value.as_string()).ok_or(StorageError::NotFound)
 }
 
-/// Keeps runs, or what has changed of them: an entry without a link keeps the link that it has.
+/// Inserts or updates runs. An entry passed without a link keeps its stored link.
 ///
 /// # Errors
-/// What the browser has against it; then nothing has changed.
+/// Returns an error if the transaction fails, in which case nothing has changed.
 pub async fn put(runs: &[(SavedRun, Option<&str>)]) -> Result<(), StorageError> {
     transact(|entries, links| {
         for (entry, link) in runs {
@@ -145,10 +146,10 @@ pub async fn put(runs: &[(SavedRun, Option<&str>)]) -> Result<(), StorageError> 
     .await
 }
 
-/// Forgets runs.
+/// Deletes the runs with the given IDs.
 ///
 /// # Errors
-/// What the browser has against it.
+/// Returns an error if the transaction fails.
 pub async fn delete(ids: &[String]) -> Result<(), StorageError> {
     transact(|entries, links| {
         for id in ids {
@@ -161,57 +162,57 @@ pub async fn delete(ids: &[String]) -> Result<(), StorageError> {
     .await
 }
 
-/// Saves a run under a name, or one like it where that is taken; what it was called.
+/// Saves a run under `name`, or a numbered variant if that is taken. Returns the name used.
 ///
 /// # Errors
-/// Why it was not saved.
+/// Returns an error if the link is too long, too many runs are saved, or storage fails.
 pub async fn save(link: &RunLink, text: &str, name: &str) -> Result<String, StorageError> {
     if text.len() > LINK_LIMIT {
         return Err(StorageError::TooLong(text.len()));
     }
-    let known = entries().await?.entries;
-    if known.iter().filter(|entry| entry.left.is_none()).count() >= RUNS_MAX {
+    let existing = entries().await?.entries;
+    if existing.iter().filter(|entry| entry.left.is_none()).count() >= RUNS_MAX {
         return Err(StorageError::TooMany);
     }
-    let entry = SavedRun::of(link, new_id(), &free_name(name, &known), now_ms());
+    let entry = SavedRun::of(link, new_id(), &free_name(name, &existing), now_ms());
     let name = entry.name.clone();
     put(&[(entry, Some(text))]).await?;
     Ok(name)
 }
 
-/// Saves what files brought, except what is there already under the same name; how many are new.
+/// Saves imported runs, skipping those already stored with the same name and link. Returns the number added.
 ///
 /// # Errors
-/// Why none was saved.
+/// Returns an error if there would be too many runs or storage fails. No run is then saved.
 pub async fn import_runs(runs: Vec<ImportedRun>) -> Result<usize, StorageError> {
-    let mut known = entries().await?.entries;
-    known.retain(|entry| entry.left.is_none());
-    let mut fresh: Vec<(SavedRun, String)> = Vec::new();
+    let mut existing = entries().await?.entries;
+    existing.retain(|entry| entry.left.is_none());
+    let mut new_runs: Vec<(SavedRun, String)> = Vec::new();
     for run in runs {
-        let kept_ms = run.saved_ms.filter(|moment| *moment <= now_ms()).unwrap_or_else(now_ms);
+        let kept_ms = run.saved_ms.filter(|saved_ms| *saved_ms <= now_ms()).unwrap_or_else(now_ms);
         let entry = SavedRun::of(&run.link, new_id(), &run.name, kept_ms);
-        let alike = known.iter().filter(|other| other.name == entry.name);
-        let mut there = fresh.iter().any(|(other, text)| other.name == entry.name && *text == run.text);
-        for other in alike {
-            there |= link(&other.id).await? == run.text;
+        let same_name = existing.iter().filter(|other| other.name == entry.name);
+        let mut is_duplicate = new_runs.iter().any(|(other, text)| other.name == entry.name && *text == run.text);
+        for other in same_name {
+            is_duplicate |= link(&other.id).await? == run.text;
         }
-        if !there {
-            fresh.push((entry, run.text));
+        if !is_duplicate {
+            new_runs.push((entry, run.text));
         }
     }
-    if known.len() + fresh.len() > RUNS_MAX {
+    if existing.len() + new_runs.len() > RUNS_MAX {
         return Err(StorageError::TooMany);
     }
-    for (entry, _) in &mut fresh {
-        entry.name = free_name(&entry.name, &known);
-        known.push(entry.clone());
+    for (entry, _) in &mut new_runs {
+        entry.name = free_name(&entry.name, &existing);
+        existing.push(entry.clone());
     }
-    let runs: Vec<_> = fresh.iter().map(|(entry, text)| (entry.clone(), Some(text.as_str()))).collect();
+    let runs: Vec<_> = new_runs.iter().map(|(entry, text)| (entry.clone(), Some(text.as_str()))).collect();
     put(&runs).await?;
     Ok(runs.len())
 }
 
-/// The database, made where it is not there yet.
+/// Opens the database, creating it if necessary.
 async fn open() -> Result<Database, StorageError> {
     let mut request = Factory::new()?.open(DATABASE, Some(VERSION))?;
     request.on_upgrade_needed(|event| {
@@ -225,15 +226,15 @@ async fn open() -> Result<Database, StorageError> {
     Ok(request.await?)
 }
 
-/// A change that is made as a whole or not at all.
-async fn transact(ask: impl FnOnce(&ObjectStore, &ObjectStore) -> Result<(), Error>) -> Result<(), StorageError> {
+/// Runs `issue_requests` on the entry and link stores in one atomic transaction.
+async fn transact(issue_requests: impl FnOnce(&ObjectStore, &ObjectStore) -> Result<(), Error>) -> Result<(), StorageError> {
     let database = open().await?;
     let transaction = database.transaction(&[ENTRIES, LINKS], TransactionMode::ReadWrite)?;
     let entries = transaction.object_store(ENTRIES)?;
     let links = transaction.object_store(LINKS)?;
-    let over = transaction.into_future();
-    ask(&entries, &links)?;
-    let result = over.await;
+    let completion = transaction.into_future();
+    issue_requests(&entries, &links)?;
+    let result = completion.await;
     database.close();
     match (result, entries.transaction().error()) {
         (Ok(TransactionResult::Committed), _) => Ok(()),
@@ -243,7 +244,7 @@ async fn transact(ask: impl FnOnce(&ObjectStore, &ObjectStore) -> Result<(), Err
     }
 }
 
-/// A request that fails tells its transaction, in whose stead the library meets the request.
+/// Extracts the exception behind a failed transaction. A request's error event bubbles up to its transaction, where `idb` reports the request as an unexpected type.
 fn storage_error(error: &Error) -> StorageError {
     let exception = match error {
         Error::UnexpectedJsType(_, request) => {
