@@ -1,8 +1,6 @@
-//! mdBook makes the pages of all books: headings with their anchors, neighbours, and everything on one page for printing.
+//! Builds the site's books with mdBook, which provides heading anchors, previous and next links, and a single page for printing.
 //!
-//! Its template is ours (`static/book/index.hbs`): no inline script, so the pages keep a strict content security policy, and
-//! none of its fonts, highlighters and themes. Of what it leaves in a folder only the pages stay. Search is ours too
-//! ([`search`]): mdBook's finds nothing in Chinese, which has no spaces between words.
+//! The custom template (`static/book/index.hbs`) has no inline scripts, which permits a strict content security policy, and uses none of mdBook's fonts, highlighters or themes. Only the HTML pages of mdBook's output are kept. Search is custom too ([`search`]), because mdBook's finds nothing in Chinese, which has no spaces between words.
 
 pub mod contents;
 mod links;
@@ -24,52 +22,52 @@ use std::thread;
 use switchyard_picture::text::Lang;
 use switchyard_places::Place;
 
-/// A word of the template: its name there, English, Chinese.
+/// A translated template string: its placeholder name, English text and Chinese text.
 pub type Translation = (&'static str, &'static str, &'static str);
 
 /// A book of the site.
 #[derive(Clone, Copy, Debug)]
 pub struct Book {
-    /// Its place in the site, which has its name and its folder. Each language has a folder below that.
-    pub place: Place,
-    /// The folder of its Markdown, beside this package's `src`.
+    /// The site section, which determines the book's name and output folder. Each language has a subfolder.
+    /*>>section*/ pub place: Place,
+    /// The folder of the book's Markdown sources, relative to the `static` folder.
     pub source_folder: &'static str,
-    /// Its chapters in a language, with places for what runs fill in.
+    /// Loads the chapters in a language, with placeholders for simulation results still unexpanded.
     pub chapters: fn(Lang, &RunCache) -> Result<Chapters>,
-    /// Whether it is also made as one page, for printing.
+    /// Whether to also generate a single page for printing.
     pub is_printable: bool,
-    /// What the template says of it.
+    /// The template strings specific to this book.
     pub translations: &'static [Translation],
 }
 
-/// All books, in the order in which pages name them.
+/// All books, in navigation order.
 pub const BOOKS: [Book; 4] = [learn::BOOK, reference::BOOK, manual::BOOK, guide::BOOK];
 
-/// What the template says in every book.
-const WORDS: [Translation; 2] = [("skip", "Skip to the text", "跳到正文"), ("done", "solved", "已完成")];
+/// The template strings shared by all books.
+/*>>SHARED_TRANSLATIONS*/ const WORDS: [Translation; 2] = [("skip", "Skip to the text", "跳到正文"), ("done", "solved", "已完成")];
 
 impl Book {
-    /// A word of this book.
+    /// Returns the template string `name` in `lang`, or an empty string if there is none.
     pub fn translate(&self, lang: Lang, name: &str) -> &'static str {
-        let line = self.translations.iter().chain(&WORDS).find(|(known, ..)| *known == name);
-        line.map_or("", |(_, english, chinese)| lang.pick(english, chinese))
+        let translation = self.translations.iter().chain(&WORDS).find(|(candidate, ..)| *candidate == name);
+        translation.map_or("", |(_, english, chinese)| lang.pick(english, chinese))
     }
 
-    /// The runs of its own scenarios, and of those that come with the program.
+    /// Creates a run cache for this book's scenarios and the built-in ones.
     pub fn runs(&self) -> RunCache {
         RunCache::new(static_folder().join(self.source_folder).join("scenarios"))
     }
 
-    /// The way from its pages to the root of the site.
+    /// Returns the relative path from this book's pages to the site root.
     pub fn root_path(&self) -> String {
         "../".repeat(self.place.folder().split('/').count() + 1)
     }
 }
 
-/// Reads the chapters that lie as Markdown in `folder` beside this package's `src`.
+/// Reads the Markdown chapters for `lang` from `folder`, which is relative to the `static` folder.
 ///
 /// # Errors
-/// What mdBook cannot read.
+/// Returns an error if mdBook cannot load the book.
 pub fn read_chapters(folder: &str, lang: Lang) -> Result<Chapters> {
     let mut config = Config::default();
     config.book.src = Path::new(folder).join(folder_of(lang));
@@ -77,35 +75,35 @@ pub fn read_chapters(folder: &str, lang: Lang) -> Result<Chapters> {
     Ok(MDBook::load_with_config(static_folder(), config)?.book)
 }
 
-/// The folder of a language.
+/// Returns the folder name for a language.
 pub fn folder_of(lang: Lang) -> &'static str {
-    LANGUAGES.iter().find(|(known, _)| *known == lang).map_or("en", |(_, folder)| folder)
+    LANGUAGES.iter().find(|(candidate, _)| *candidate == lang).map_or("en", |(_, folder)| folder)
 }
 
-/// Writes all books into the site at `out`, with what they share, and the door of the gallery.
+/// Writes all books into the site at `out`, with their shared assets and the gallery's language redirect page.
 ///
 /// # Errors
-/// The first thing that cannot be read, run or written, with its chapter.
+/// Returns an error, naming the chapter, if a source cannot be read, a scenario cannot be run or a page cannot be written.
 pub fn build(out: &Path) -> Result<()> {
-    let shared = write_assets(&recreate_folder(&out.join("book"))?)?;
-    write_redirect(&recreate_folder(&out.join(Place::Scenarios.folder()))?, Place::Scenarios, &shared)?;
+    let assets = write_assets(&recreate_folder(&out.join("book"))?)?;
+    write_redirect(&recreate_folder(&out.join(Place::Scenarios.folder()))?, Place::Scenarios, &assets)?;
     guide::copy_tools(out)?;
     for book in &BOOKS {
         let out = recreate_folder(&out.join(book.place.folder()))?;
-        write_redirect(&out, book.place, &shared)?;
-        write_both_languages(book, &out, &shared, book.chapters)?;
+        write_redirect(&out, book.place, &assets)?;
+        write_both_languages(book, &out, &assets, book.chapters)?;
     }
     manual::copy_files(out)
 }
 
-/// Writes these lessons alone into the site at `out`, whether the contents list them or not.
+/// Writes only the lessons `keys` into the site at `out`, even if they are not in the table of contents.
 ///
 /// # Errors
-/// As for [`build`].
+/// Returns an error in the same cases as [`build`].
 pub fn preview(out: &Path, keys: &[String]) -> Result<()> {
-    let shared = write_assets(&recreate_folder(&out.join("book"))?)?;
+    let assets = write_assets(&recreate_folder(&out.join("book"))?)?;
     let out = recreate_folder(&out.join(learn::BOOK.place.folder()))?;
-    write_both_languages(&learn::BOOK, &out, &shared, |lang, _| {
+    write_both_languages(&learn::BOOK, &out, &assets, |lang, _| {
         let mut chapters = Chapters::new();
         for key in keys {
             let text = learn::lint::markdown(folder_of(lang), key)?;
@@ -119,32 +117,32 @@ pub fn preview(out: &Path, keys: &[String]) -> Result<()> {
 fn write_both_languages(
     book: &Book,
     out: &Path,
-    shared: &[(&str, String)],
+    assets: &[(&str, String)],
     chapters: impl Fn(Lang, &RunCache) -> Result<Chapters> + Sync,
 ) -> Result<()> {
     let write = |lang, folder| {
         let out = std::path::absolute(out.join(folder))?;
         let runs = book.runs();
-        let made = render(book, &out, chapters(lang, &runs)?, &runs, lang)?;
+        let rendered = render(book, &out, chapters(lang, &runs)?, &runs, lang)?;
         prune(&out)?;
-        finish(book, &out, &made, shared, lang)
+        finish(book, &out, &rendered, assets, lang)
     };
     let write = |(lang, folder)| write(lang, folder).with_context(|| format!("{}/{folder}", book.place.folder()));
     thread::scope(|scope| {
-        let made = LANGUAGES.map(|language| scope.spawn(move || write(language)));
-        made.into_iter().try_for_each(|made| made.join().expect("pages are written without a panic"))
+        let handles = LANGUAGES.map(|language| scope.spawn(move || write(language)));
+        handles.into_iter().try_for_each(|handle| handle.join().expect("pages are written without a panic"))
     })
 }
 
-/// Writes the way into a place for those who name no language.
-fn write_redirect(out: &Path, place: Place, shared: &[(&str, String)]) -> Result<()> {
-    let root = "../".repeat(place.folder().split('/').count());
-    let page = link_assets(&read_static("book/choose.html")?, shared).replace("[[root]]", &root);
-    let page = page.replace("[[english]]", place.name(Lang::En)).replace("[[chinese]]", place.name(Lang::Zh));
+/// Writes the index page of `section`, which redirects visitors whose URL has no language.
+fn write_redirect(out: &Path, section: Place, assets: &[(&str, String)]) -> Result<()> {
+    let root = "../".repeat(section.folder().split('/').count());
+    let page = link_assets(&read_static("book/choose.html")?, assets).replace("[[root]]", &root);
+    let page = page.replace("[[english]]", section.name(Lang::En)).replace("[[chinese]]", section.name(Lang::Zh));
     Ok(fs::write(out.join("index.html"), page)?)
 }
 
-/// An empty folder where another may have been.
+/// Creates an empty `folder`, deleting any existing one.
 fn recreate_folder(folder: &Path) -> Result<PathBuf> {
     if folder.exists() {
         fs::remove_dir_all(folder).with_context(|| format!("cannot replace {}", folder.display()))?;
@@ -153,8 +151,7 @@ fn recreate_folder(folder: &Path) -> Result<PathBuf> {
     Ok(folder.to_owned())
 }
 
-/// The style sheet and the scripts of all pages, by the names that the template has for them and their own, which hold a
-/// hash of the content.
+/// Writes the style sheet and scripts shared by all pages. Returns each one's name in the template and its content-hashed file name.
 fn write_assets(out: &Path) -> Result<Vec<(&'static str, String)>> {
     let files = [
         ("book.css", style("book/book.css")? + &read_static("book/lesson.css")? + &read_static("book/laboratory.css")?),
@@ -165,26 +162,26 @@ fn write_assets(out: &Path) -> Result<Vec<(&'static str, String)>> {
     write_all_hashed(out, &files)
 }
 
-/// The style sheet of pages: the tokens, what all have in common, and `own`.
+/// Returns a page's CSS: the design tokens, the common styles and `extra_file`.
 ///
 /// # Errors
-/// The file that cannot be read.
-pub fn style(own: &str) -> Result<String> {
-    ["styles/tokens.css", "header/header.css", "styles/pages.css", own].map(read_static).into_iter().collect()
+/// Returns an error if one of the files cannot be read.
+pub fn style(extra_file: &str) -> Result<String> {
+    ["styles/tokens.css", "header/header.css", "styles/pages.css", extra_file].map(read_static).into_iter().collect()
 }
 
-/// A file below `static`.
+/// Reads a file from the `static` folder.
 ///
 /// # Errors
-/// It cannot be read.
+/// Returns an error if the file cannot be read.
 pub fn read_static(file: &str) -> Result<String> {
     fs::read_to_string(static_folder().join(file)).with_context(|| file.to_owned())
 }
 
-/// Writes files under names with a hash of their content, and tells each name beside the plain one.
+/// Writes `files` under content-hashed names. Returns pairs of original and hashed name.
 ///
 /// # Errors
-/// One cannot be written.
+/// Returns an error if a file cannot be written.
 pub fn write_all_hashed(out: &Path, files: &[(&'static str, String)]) -> Result<Vec<(&'static str, String)>> {
     files.iter().map(|(name, content)| Ok((*name, write_hashed(out, name, content)?))).collect()
 }
@@ -192,24 +189,24 @@ pub fn write_all_hashed(out: &Path, files: &[(&'static str, String)]) -> Result<
 fn write_hashed(out: &Path, name: &str, content: &str) -> Result<String> {
     let mut hasher = DefaultHasher::new();
     hasher.write(content.as_bytes());
-    let (stem, ending) = name.split_once('.').unwrap_or_default();
-    let hashed = format!("{stem}-{:016x}.{ending}", hasher.finish());
+    let (stem, extension) = name.split_once('.').unwrap_or_default();
+    let hashed = format!("{stem}-{:016x}.{extension}", hasher.finish());
     fs::write(out.join(&hashed), content)?;
     Ok(hashed)
 }
 
-/// The page with the shared files by their own names.
-pub fn link_assets(page: &str, shared: &[(&str, String)]) -> String {
-    let put = |page: String, (name, hashed): &(&str, String)| {
+/// Returns `page` with its references to `assets` replaced by their hashed names.
+pub fn link_assets(page: &str, assets: &[(&str, String)]) -> String {
+    let replace_name = |page: String, (name, hashed): &(&str, String)| {
         page.replace(&format!("]]book/{name}\""), &format!("]]book/{hashed}\""))
     };
-    shared.iter().fold(page.to_owned(), put)
+    assets.iter().fold(page.to_owned(), replace_name)
 }
 
-/// How the template loads the element that wakes figures up.
-const ELEMENT: &str = "<script src=\"[[root]]figure.js\" type=\"module\"></script>\n";
+/// The template's script tag for the custom element that makes figures interactive.
+/*>>FIGURE_SCRIPT_TAG*/ const ELEMENT: &str = "<script src=\"[[root]]figure.js\" type=\"module\"></script>\n";
 
-/// Has mdBook write the pages; tells what is in them.
+/// Expands the chapters and renders them with mdBook. Returns the expanded chapters.
 fn render(book: &Book, out: &Path, chapters: Chapters, runs: &RunCache, lang: Lang) -> Result<Chapters> {
     let mut config = Config::default();
     config.book.title = Some(format!("Switchyard · {}", book.place.name(lang)));
@@ -223,14 +220,14 @@ fn render(book: &Book, out: &Path, chapters: Chapters, runs: &RunCache, lang: La
     config.set("output.html.input-404", "")?;
     config.set("output.html.no-section-label", true)?;
     config.set("output.html.smart-punctuation", false)?;
-    // Else mdBook gives Rust code another tag, for a button that runs it on a foreign host.
+    // Otherwise mdBook marks up Rust code for a button that runs it on an external host.
     config.set("output.html.playground.runnable", false)?;
     config.set("output.html.print.enable", book.is_printable)?;
-    // Chapters come from wherever the book has them from, not from a folder.
-    let mut made = MDBook::load_with_config_and_summary(static_folder(), config, Default::default())?;
-    made.book = chapters;
+    // Start from an empty summary, because the caller supplies the chapters.
+    let mut mdbook = MDBook::load_with_config_and_summary(static_folder(), config, Default::default())?;
+    mdbook.book = chapters;
     let mut outcome = Ok(());
-    made.book.for_each_chapter_mut(|chapter| {
+    mdbook.book.for_each_chapter_mut(|chapter| {
         let key = stem(chapter);
         match expand(&key, &links::to_site(book, &chapter.content), runs, lang) {
             Ok(text) => chapter.content = text,
@@ -239,55 +236,55 @@ fn render(book: &Book, out: &Path, chapters: Chapters, runs: &RunCache, lang: La
         }
     });
     outcome?;
-    made.build()?;
-    Ok(made.book)
+    mdbook.build()?;
+    Ok(mdbook.book)
 }
 
-/// The name of a chapter's file without its ending.
+/// Returns a chapter's file name without its extension.
 fn stem(chapter: &Chapter) -> String {
     chapter.path.as_ref().and_then(|path| path.file_stem()).unwrap_or_default().to_string_lossy().into_owned()
 }
 
-/// Takes away what mdBook writes beside the pages.
+/// Deletes everything from mdBook's output except the pages.
 fn prune(out: &Path) -> Result<()> {
     for entry in fs::read_dir(out)? {
         let path = entry?.path();
-        let page = path.extension().is_some_and(|ending| ending == "html") && !path.ends_with("toc.html");
+        let is_page = path.extension().is_some_and(|extension| extension == "html") && !path.ends_with("toc.html");
         if path.is_dir() {
             fs::remove_dir_all(&path)?
-        } else if !page {
+        } else if !is_page {
             fs::remove_file(&path)?
         }
     }
     Ok(())
 }
 
-/// Puts words, names of files and the present chapter into the pages, and writes what the search reads.
-fn finish(book: &Book, out: &Path, made: &Chapters, shared: &[(&str, String)], lang: Lang) -> Result<()> {
-    // The element that wakes figures up is made beside this.
-    let element = static_folder().join("scripts/figure.js").is_file();
+/// Fills the template placeholders of every page (translations, asset names and the table of contents) and writes the search data.
+fn finish(book: &Book, out: &Path, rendered: &Chapters, assets: &[(&str, String)], lang: Lang) -> Result<()> {
+    // The script that makes figures interactive is built separately.
+    let has_figure_script = static_folder().join("scripts/figure.js").is_file();
     let old_anchors = (book.place == Place::Lessons).then(|| read_static(learn::anchors::LIST)).transpose()?;
-    let mut found = Vec::new();
+    let mut search_sections = Vec::new();
     let mut files: Vec<_> =
         fs::read_dir(out)?.map(|entry| entry.map(|entry| entry.path())).collect::<Result<_, _>>()?;
     files.sort();
     for path in files {
         let file = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        let mut page = link_assets(&fs::read_to_string(&path)?, shared);
-        page = page.replace("[[toc]]", &contents::list(&made.items, &file));
+        let mut page = link_assets(&fs::read_to_string(&path)?, assets);
+        page = page.replace("[[toc]]", &contents::list(&rendered.items, &file));
         page = page.replace("[[header]]", &frame::header(Some(book.place), lang, "../[[other-folder]]/[[file]]"));
         let print = if book.is_printable { contents::PRINT } else { "" };
         page = page.replace("[[print-link]]", print);
         if let Some(list) = &old_anchors {
             page = learn::anchors::add_old_anchors(list, &format!("{}/{file}", folder_of(lang)), page);
         }
-        if !element {
+        if !has_figure_script {
             page = page.replace(ELEMENT, "");
         }
         if page.contains("class=\"english-only\"") {
             page = page.replace("<main ", "<main lang=\"en\" ");
         }
-        // Long lines of code and wide tables scroll, with keys too.
+        // Make long code lines and wide tables focusable, so that they can be scrolled by keyboard.
         page = page.replace("<pre>", "<pre tabindex=\"0\">");
         page = page.replace("<div class=\"table-wrapper\">", "<div class=\"table-wrapper\" tabindex=\"0\">");
         page =
@@ -300,13 +297,13 @@ fn finish(book: &Book, out: &Path, made: &Chapters, shared: &[(&str, String)], l
             .replace("[[root]]", &book.root_path())
             .replace("[[file]]", &file)
             .replace("[[folder]]", folder_of(lang));
-        let left = page.split("[[").skip(1).filter_map(|part| part.split_once("]]")).map(|(word, _)| word);
-        let unknown = left.into_iter().find(|word| word.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-'));
+        let placeholders = page.split("[[").skip(1).filter_map(|part| part.split_once("]]")).map(|(name, _)| name);
+        let unknown = placeholders.into_iter().find(|name| name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-'));
         ensure!(unknown.is_none(), "{file}: the template has an unknown word: {unknown:?}");
         if file != "print.html" {
-            found.extend(sections(&file, &page));
+            search_sections.extend(sections(&file, &page));
         }
         fs::write(&path, csp::add_style_hashes(&page).with_context(|| file.clone())?)?;
     }
-    Ok(fs::write(out.join("search.json"), serde_json::to_vec(&found)?)?)
+    Ok(fs::write(out.join("search.json"), serde_json::to_vec(&search_sections)?)?)
 }

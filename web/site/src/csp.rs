@@ -1,17 +1,17 @@
-//! The content security policy of the pages: of what is inline, the stills' own styles are allowed, each by its hash.
+//! The pages' content security policy. The only inline content allowed is the styles of the static SVG images, each by its hash.
 
 use anyhow::{Result, ensure};
 use base64::{Engine as _, prelude::BASE64_STANDARD};
 use sha2::{Digest as _, Sha256};
 use std::collections::BTreeSet;
 
-/// Where the policy names what styles are allowed.
-const STYLES: &str = "style-src 'self'";
+/// The policy directive to which style hashes are appended.
+/*>>STYLE_DIRECTIVE*/ const STYLES: &str = "style-src 'self'";
 
-/// The page with the hashes of its inline styles in its policy.
+/// Returns `page` with the hashes of its inline styles added to its policy.
 ///
 /// # Errors
-/// The page has no policy for styles, or something inline that no hash allows.
+/// Returns an error if the page lacks the `style-src` directive or has a `style` attribute, which no hash allows.
 pub fn add_style_hashes(page: &str) -> Result<String> {
     ensure!(page.contains(STYLES), "the page has no policy for styles");
     ensure!(!page.contains(" style=\""), "no hash allows a style attribute");
@@ -35,7 +35,7 @@ mod tests {
     }
 
     #[test]
-    fn what_no_hash_allows_stops_the_build() {
+    fn missing_policy_or_style_attribute_is_an_error() {
         assert!(add_style_hashes("<p>no policy</p>").is_err());
         assert!(add_style_hashes("<meta content=\"style-src 'self'\"><p style=\"color: red\">").is_err());
     }

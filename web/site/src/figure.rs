@@ -1,4 +1,4 @@
-//! `switchyard-site figure`: one moment of a run, or its course until then, as SVG or PNG; or the run itself as one file of HTML.
+//! The `switchyard-site figure` command. Exports a run's state at a given time, or its history until then, as SVG or PNG, or the interactive run as a single HTML file.
 
 use crate::{raster, source};
 use anyhow::{Context as _, Result, anyhow, bail};
@@ -63,9 +63,9 @@ fn parse_frames(text: &str) -> Result<usize, String> {
     Ok(parse_in_range(text, 1, FRAMES_MAX as u32)? as usize)
 }
 
-fn parse_in_range(text: &str, least: u32, most: u32) -> Result<u32, String> {
-    let number = text.parse().ok().filter(|number| (least..=most).contains(number));
-    number.ok_or_else(|| format!("expected a number from {least} to {most}"))
+fn parse_in_range(text: &str, min: u32, max: u32) -> Result<u32, String> {
+    let number = text.parse().ok().filter(|number| (min..=max).contains(number));
+    number.ok_or_else(|| format!("expected a number from {min} to {max}"))
 }
 
 fn parse_url(text: &str) -> Result<String, String> {
@@ -76,14 +76,14 @@ fn parse_url(text: &str) -> Result<String, String> {
     }
 }
 
-/// Draws the figure, and puts it where it belongs.
+/// Draws the figure and writes it to the output file or to standard output.
 pub fn figure(options: &Options) -> Result<()> {
-    let found = source::find(&options.source)?;
-    for note in &found.notes {
+    let loaded = source::find(&options.source)?;
+    for note in &loaded.notes {
         writeln!(io::stderr(), "note: {note}")?;
     }
-    let session = Session::with_inputs(found.scenario, found.inputs).with_context(|| options.source.clone())?;
-    let at = match options.at.or(found.at) {
+    let session = Session::with_inputs(loaded.scenario, loaded.inputs).with_context(|| options.source.clone())?;
+    let at = match options.at.or(loaded.at) {
         Some(at) => at,
         None if session.until() < Time::NEVER => session.until(),
         None => bail!("{} does not say when it ends: give a moment with --at", options.source),
@@ -111,7 +111,7 @@ pub fn figure(options: &Options) -> Result<()> {
     };
     let svg = still::draw(&mut player, at, &request);
     let Some(file) = &options.output else { return Ok(io::stdout().write_all(svg.as_bytes())?) };
-    let content = match file.extension().and_then(|ending| ending.to_str()) {
+    let content = match file.extension().and_then(|extension| extension.to_str()) {
         Some("html") => standalone_page(options, &mut player, at, &request, &svg)?.into_bytes(),
         Some("png") => raster::png(&svg)?,
         _ => svg.into_bytes(),
@@ -119,7 +119,7 @@ pub fn figure(options: &Options) -> Result<()> {
     fs::write(file, content).with_context(|| format!("{} cannot be written", file.display()))
 }
 
-/// The run itself, paused at the moment, with everything that it needs.
+/// Returns a self-contained HTML page with the run paused at `at`.
 fn standalone_page(options: &Options, player: &mut Player, at: Time, request: &Request, svg: &str) -> Result<String> {
     let file = options.site.join(offline::TEMPLATE);
     let template = fs::read_to_string(&file)
@@ -127,24 +127,24 @@ fn standalone_page(options: &Options, player: &mut Player, at: Time, request: &R
     player.seek(at);
     let title = still::title(&player.frame(), request.lang);
     let session = player.session().borrow();
-    let known = builtin::key_of(session.scenario()).filter(|_| session.inputs().is_empty());
+    let builtin_key = builtin::key_of(session.scenario()).filter(|_| session.inputs().is_empty());
     let hash = session.fingerprint().value();
-    let scenario = match known {
+    let scenario = match builtin_key {
         Some(key) => key.to_owned(),
         None => link::encode(session.scenario(), session.inputs(), session.now(), Some(hash)),
     };
-    let wanted = EmbedOptions {
+    let embed_options = EmbedOptions {
         embed: EmbedLayout::of(request.kind),
         scenario,
         exercise: None,
         student: None,
-        at: known.map(|_| session.now()),
+        at: builtin_key.map(|_| session.now()),
         autoplay: false,
         theme: (request.colour_scheme == ColourScheme::Dark).then_some(Theme::Dark),
         lang: Some(request.lang),
     };
     let page = options.page.as_deref().unwrap_or_default();
     let site = page.split('#').next().and_then(|page| page.strip_suffix("play/")).unwrap_or_default();
-    let offline = OfflinePage { options: &wanted, lang: request.lang, title: &title, svg, site };
-    offline.fill(&template).map_err(|why| anyhow!(why))
+    let offline = OfflinePage { options: &embed_options, lang: request.lang, title: &title, svg, site };
+    offline.fill(&template).map_err(|error| anyhow!(error))
 }

@@ -1,6 +1,6 @@
-//! What stands around the written pages: the header of all, and the whole frame of those that are no chapter of a book.
+//! The shared page chrome: the header of all generated pages, and the template of pages that are not book chapters.
 //!
-//! The frame is `static/landing/frame.html`. As in the books, `[[root]]` is the way to the site's root.
+//! The template is `static/landing/frame.html`. As in the books, `[[root]]` expands to the relative path of the site root.
 
 use crate::{book, csp};
 use anyhow::{Result, ensure};
@@ -9,8 +9,8 @@ use std::path::Path;
 use switchyard_picture::text::Lang;
 use switchyard_places::{Place, header};
 
-/// The words of the frame, by the names that stand there in double brackets.
-const WORDS: [book::Translation; 2] = [
+/// The translations of the template's `[[name]]` placeholders.
+/*>>TRANSLATIONS*/ const WORDS: [book::Translation; 2] = [
     ("skip", "Skip to the content", "跳到正文"),
     (
         "footer",
@@ -19,50 +19,50 @@ const WORDS: [book::Translation; 2] = [
     ),
 ];
 
-/// The header of a written page, whose twin in the other language is at `other`.
-pub fn header(place: Option<Place>, lang: Lang, other: &str) -> String {
+/// Returns the header of a page whose translation is at `translation_url`.
+pub fn header(section: Option<Place>, lang: Lang, translation_url: &str) -> String {
     let tag = lang.other().tag();
     let name = lang.pick("中文", "English");
     let theme = lang.pick("Light or dark", "浅色或深色");
     format!(
-        "<header class=\"top\">{}{}<div class=\"tools\"><a href=\"{other}\" hreflang=\"{tag}\" lang=\"{tag}\" data-lang=\"{tag}\">{name}</a>\
+        "<header class=\"top\">{}{}<div class=\"tools\"><a href=\"{translation_url}\" hreflang=\"{tag}\" lang=\"{tag}\" data-lang=\"{tag}\">{name}</a>\
          <button type=\"button\" data-theme-button title=\"{theme}\" aria-label=\"{theme}\" hidden><svg viewBox=\"0 0 16 16\" aria-hidden=\"true\">\
          <path d=\"M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2zm0 1.5v9a4.5 4.5 0 0 1 0-9z\"/></svg></button></div></header>",
-        header::places("[[root]]", lang, place),
+        header::places("[[root]]", lang, section),
         header::search(lang),
     )
 }
 
-/// A page within the frame.
+/// The contents of a page that uses the template.
 pub struct Page<'a> {
-    /// Its place; none for the site's first page.
-    pub place: Option<Place>,
-    /// Its language.
+    /// The site section, or `None` for the landing page.
+    /*>>section*/ pub place: Option<Place>,
+    /// The page's language.
     pub lang: Lang,
-    /// For the browser's tab.
+    /// The title shown in the browser's tab.
     pub title: &'a str,
-    /// For search engines.
+    /// The meta description for search engines.
     pub description: &'a str,
-    /// Its HTML.
+    /// The HTML of the page's body.
     pub body: &'a str,
 }
 
 impl Page<'_> {
-    /// Writes it into the site at `out`, with its style sheet and its scripts.
+    /// Writes the page, its style sheet and its scripts into the site at `out`.
     ///
     /// # Errors
-    /// A file that cannot be read or written, or a name in double brackets that is not known.
+    /// Returns an error if a file cannot be read or written, or the page has an unknown `[[name]]` placeholder.
     pub fn write(&self, out: &Path) -> Result<()> {
         let folder = |lang| match self.place {
-            Some(place) => format!("{}/{}/", place.folder(), book::folder_of(lang)),
+            Some(section) => format!("{}/{}/", section.folder(), book::folder_of(lang)),
             None => lang.pick("", "zh/").to_owned(),
         };
         let lang = self.lang;
-        let here = folder(self.lang);
-        let root = if here.is_empty() { "./".to_owned() } else { "../".repeat(here.matches('/').count()) };
-        let other = format!("{root}{}", folder(lang.other()));
+        let page_folder = folder(self.lang);
+        let root = if page_folder.is_empty() { "./".to_owned() } else { "../".repeat(page_folder.matches('/').count()) };
+        let translation_url = format!("{root}{}", folder(lang.other()));
         let mut page = book::link_assets(&book::read_static("landing/frame.html")?, &write_assets(&out.join("book"))?);
-        let header = header(self.place, lang, &other);
+        let header = header(self.place, lang, &translation_url);
         let parts = [
             ("header", header.as_str()),
             ("body", self.body),
@@ -70,21 +70,21 @@ impl Page<'_> {
             ("description", self.description),
             ("lang", lang.tag()),
             ("other-lang", lang.other().tag()),
-            ("other", &other),
+            ("other", &translation_url),
             ("root", &root),
         ];
-        let words = WORDS.map(|(name, english, chinese)| (name, lang.pick(english, chinese)));
-        for (name, text) in parts.into_iter().chain(words) {
+        let translations = WORDS.map(|(name, english, chinese)| (name, lang.pick(english, chinese)));
+        for (name, text) in parts.into_iter().chain(translations) {
             page = page.replace(&format!("[[{name}]]"), text);
         }
-        let left = page.split("[[").nth(1).and_then(|part| part.split_once("]]"));
-        ensure!(left.is_none(), "the page has an unknown name: {:?}", left.map(|(word, _)| word));
-        fs::create_dir_all(out.join(&here))?;
-        Ok(fs::write(out.join(here).join("index.html"), csp::add_style_hashes(&page)?)?)
+        let unresolved = page.split("[[").nth(1).and_then(|part| part.split_once("]]"));
+        ensure!(unresolved.is_none(), "the page has an unknown name: {:?}", unresolved.map(|(name, _)| name));
+        fs::create_dir_all(out.join(&page_folder))?;
+        Ok(fs::write(out.join(page_folder).join("index.html"), csp::add_style_hashes(&page)?)?)
     }
 }
 
-/// Writes the frame's style sheet and scripts, and tells their names.
+/// Writes the template's style sheet and scripts. Returns their original and hashed names.
 fn write_assets(out: &Path) -> Result<Vec<(&'static str, String)>> {
     fs::create_dir_all(out)?;
     let files = [

@@ -1,6 +1,6 @@
 //! The gallery: every built-in scenario and experiment by topic, with a thumbnail, a sentence, its lesson and its reference page.
 //!
-//! Only its filter needs a script. Beside it lie what the search reads of it, and the links and headlines that the programs' pages show.
+//! Only the filter needs JavaScript. JSON files next to the page hold its search data, and the related links and headlines that the interactive pages show.
 
 mod card;
 mod headlines;
@@ -20,7 +20,7 @@ use std::path::Path;
 use switchyard_picture::text::Lang;
 use switchyard_places::Place;
 
-/// What is no scenario and is searched for all the same: address, keywords, and title and sentence in both languages.
+/// Search entries for tools that are not scenarios: URL, keywords, and the title and description in English and Chinese.
 const TOOLS: [(&str, &str, [[&str; 2]; 2]); 3] = [
     (
         "play/#cluster",
@@ -60,7 +60,7 @@ const TOOLS: [(&str, &str, [[&str; 2]; 2]); 3] = [
 /// Writes the gallery in both languages into the site at `out`.
 ///
 /// # Errors
-/// The first thing that cannot be read, run or written.
+/// Returns an error if a source cannot be read, a scenario cannot be run or a file cannot be written.
 pub fn build(out: &Path) -> Result<()> {
     for (lang, folder) in LANGUAGES {
         let topics = card::topics(lang)?;
@@ -74,20 +74,20 @@ pub fn build(out: &Path) -> Result<()> {
 
         let cards: BTreeMap<_, _> =
             topics.iter().flat_map(|topic| &topic.cards).map(|card| (card.address(), card)).collect();
-        let found: Vec<_> = cards.values().map(|card| card.search_entry(lang)).chain(tools(lang)).collect();
+        let search_entries: Vec<_> = cards.values().map(|card| card.search_entry(lang)).chain(tools(lang)).collect();
         let related: BTreeMap<_, _> = cards.iter().map(|(address, card)| (address, &card.related)).collect();
         let out = out.join(Place::Scenarios.folder()).join(folder);
-        fs::write(out.join("search.json"), serde_json::to_vec(&found)?)?;
+        fs::write(out.join("search.json"), serde_json::to_vec(&search_entries)?)?;
         fs::write(out.join("related.json"), serde_json::to_vec(&related)?)?;
         fs::write(out.join("headlines.json"), serde_json::to_vec(&headlines::all(lang)?)?)?;
     }
     thumbnail::write_all(&out.join(Place::Scenarios.folder()))
 }
 
-/// The cards of a few subjects, for the site's first page.
+/// Returns the HTML cards of the sample scenarios on the landing page.
 ///
 /// # Errors
-/// One of them is no built-in scenario.
+/// Returns an error if a sample is not a built-in scenario.
 pub fn samples(lang: Lang) -> Result<String> {
     let cards = card::SAMPLES.map(|key| Card::of_scenario(key, lang));
     Ok(list(&cards.into_iter().collect::<Result<Vec<_>>>()?, lang))
@@ -119,8 +119,8 @@ fn list(cards: &[Card], lang: Lang) -> String {
 }
 
 fn tools(lang: Lang) -> [Value; 3] {
-    TOOLS.map(|(address, keywords, words)| {
-        let [page, text] = words.map(|[english, chinese]| lang.pick(english, chinese));
+    TOOLS.map(|(address, keywords, translations)| {
+        let [page, text] = translations.map(|[english, chinese]| lang.pick(english, chinese));
         let href = format!("../../{address}");
         let kind = lang.pick("Tool", "工具");
         json!({ "href": href, "kind": kind, "page": page, "title": "", "text": text, "keywords": keywords })

@@ -1,5 +1,4 @@
-//! The guide for those who teach: Markdown in two languages, with live figures like the lessons', and with tables that are
-//! written from what they are about.
+//! The teacher's guide: Markdown in two languages, with interactive figures as in the lessons and tables generated from the code.
 
 mod scorm;
 
@@ -37,26 +36,25 @@ pub const BOOK: Book = Book {
     ],
 };
 
-/// The folders of the teacher's tools: SCORM packages, clips, workbooks, homework and the class table. Their scripts import each other, so
-/// their names are plain.
+/// The folders of the teacher's tools: SCORM packages, clips, workbooks, homework and the class table. Their scripts import each other, so the file names are not hashed.
 const TOOLS: [&str; 4] = ["scorm", "clip", "codecs", "teach"];
 
 /// Copies the scripts and style sheets of [`TOOLS`] to the top of the site at `out`.
 ///
 /// # Errors
-/// A file cannot be read or written.
+/// Returns an error if a file cannot be read or written.
 pub fn copy_tools(out: &Path) -> Result<()> {
     for folder in TOOLS.map(|folder| static_folder().join(folder)) {
         let out = out.join(folder.file_name().unwrap_or_default());
         fs::create_dir_all(&out)?;
         for entry in fs::read_dir(&folder).with_context(|| folder.display().to_string())? {
             let entry = entry?;
-            if entry.path().extension().is_some_and(|ending| ending == "js" || ending == "css") {
+            if entry.path().extension().is_some_and(|extension| extension == "js" || extension == "css") {
                 fs::copy(entry.path(), out.join(entry.file_name()))?;
             }
         }
     }
-    // The command line prints sheets with the same rules.
+    // The command line uses the same CSS for printed homework sheets.
     Ok(fs::write(out.join("teach/teach.css"), read_static("teach/teach.css")? + switchyard::homework::STYLE)?)
 }
 
@@ -71,7 +69,7 @@ fn chapters(lang: Lang, _: &learn::runs::RunCache) -> Result<Chapters> {
     outcome.map(|()| book)
 }
 
-/// `text` with each line such as `{{keys}}` replaced by what it stands for.
+/// Returns `text` with each marker line, such as `{{keys}}`, expanded.
 fn expand_markers(text: &str, lang: Lang) -> Result<String> {
     let line = |line: &str| match line.strip_prefix("{{").and_then(|line| line.strip_suffix("}}")) {
         Some(marker) => expand_marker(marker, lang).with_context(|| line.to_owned()),
@@ -93,12 +91,12 @@ fn expand_marker(marker: &str, lang: Lang) -> Result<String> {
         "policy of the playground" => {
             Ok(format!("```text\n{}\n```", page_csp("index.html")?.replace(" 'nonce-{{NONCE}}'", "")))
         }
-        // Measured numbers and comparisons, which every chapter may have.
+        // Leave other markers (measured values and comparisons) to the expansion that all books share.
         _ => Ok(format!("{{{{{marker}}}}}")),
     }
 }
 
-/// The content security policy of a page.
+/// Returns the content security policy declared in a static page.
 fn page_csp(file: &str) -> Result<String> {
     let page = fs::read_to_string(static_folder().join(file))?;
     let (_, rest) = page.split_once("http-equiv=\"Content-Security-Policy\"").context("the page has a policy")?;
@@ -106,8 +104,8 @@ fn page_csp(file: &str) -> Result<String> {
     Ok(rest.split('"').next().unwrap_or_default().to_owned())
 }
 
-/// The keys of the playground, by what they are about.
-fn keys(lang: Lang) -> String {
+/// Returns a Markdown table of the playground's keyboard shortcuts, by group.
+/*>>shortcut_table*/ fn keys(lang: Lang) -> String {
     let head = [lang.pick("Key", "键"), lang.pick("What it does", "作用")];
     let groups = [(Group::Time, Text::GroupTime), (Group::Node, Text::GroupNodes), (Group::Page, Text::GroupPage)];
     let mut out = format!("| {} | {} |\n| --- | --- |\n", head[0], head[1]);
@@ -122,7 +120,7 @@ fn keys(lang: Lang) -> String {
     out
 }
 
-/// The exercises with their lessons and what counts as solved.
+/// Returns an HTML table of the exercises with their lessons, goals and allowed inputs.
 fn exercises(lang: Lang) -> Result<String> {
     let lessons = read_chapters(learn::BOOK.source_folder, lang)?;
     let head = [
@@ -133,25 +131,25 @@ fn exercises(lang: Lang) -> Result<String> {
     ];
     let mut rows = String::new();
     for (key, _) in EXERCISES {
-        let found = exercise(key).context("every exercise of the table can be read")?;
-        let has = |text: &str| {
+        let definition = exercise(key).context("every exercise of the table can be read")?;
+        let contains_exercise = |text: &str| {
             let block = text.split_once("```exercise\n").and_then(|(_, rest)| rest.split_once("\n```"));
-            block.and_then(|(block, _)| ExerciseSpec::parse(block).ok()).is_some_and(|written| written.exercise == *key)
+            block.and_then(|(block, _)| ExerciseSpec::parse(block).ok()).is_some_and(|spec| spec.exercise == *key)
         };
         let lesson =
-            lessons.chapters().find(|chapter| has(&chapter.content)).with_context(|| format!("{key}: no lesson"))?;
+            lessons.chapters().find(|chapter| contains_exercise(&chapter.content)).with_context(|| format!("{key}: no lesson"))?;
         let file = lesson.path.clone().unwrap_or_default().with_extension("html");
         let code = |text: &str| format!("<code>{}</code>", escaped(text));
-        let reach: Vec<_> = found.reach.iter().map(|sentence| code(sentence.text())).collect();
-        let may: Vec<_> = found.may.iter().map(|name| code(name)).collect();
+        let goals: Vec<_> = definition.reach.iter().map(|condition| code(condition.text())).collect();
+        let allowed_inputs: Vec<_> = definition.may.iter().map(|name| code(name)).collect();
         rows += &format!(
             "<tr><th scope=\"row\">{}</th><td><a href=\"[[root]]learn/{}/{}\">{}</a></td><td>{}</td><td>{}</td></tr>",
             code(key),
             folder_of(lang),
             file.display(),
             escaped(&lesson.name),
-            reach.join("<br>"),
-            may.join(" "),
+            goals.join("<br>"),
+            allowed_inputs.join(" "),
         );
     }
     let head: String = head.iter().map(|head| format!("<th scope=\"col\">{head}</th>")).collect();

@@ -1,6 +1,6 @@
-//! The site's first page, in both languages: what Switchyard is, shown by runs.
+//! The landing page in both languages, which introduces Switchyard through example runs.
 //!
-//! Its words are `static/landing/en.html` and `zh.html`, with figures and measured numbers as lessons have them.
+//! The text is in `static/landing/en.html` and `zh.html`, and uses the same figures and markers for measured values as the lessons.
 
 use crate::book::{self, contents};
 use crate::frame::Page;
@@ -20,7 +20,7 @@ use switchyard_picture::text::Lang;
 /// Writes `index.html` in English and `zh/index.html` into the site's folder.
 ///
 /// # Errors
-/// The first thing that cannot be read, run or written.
+/// Returns an error if a source cannot be read, a scenario cannot be run or a page cannot be written.
 pub fn build(out: &Path) -> Result<()> {
     let runs = learn::BOOK.runs();
     for (lang, folder) in LANGUAGES {
@@ -45,7 +45,7 @@ fn body(lang: Lang, folder: &str, runs: &RunCache) -> Result<String> {
         figure::html(element, &format!("landing-f{count}"), runs, lang)
     })?;
     let mut body = replace(&body, history::ELEMENT, |element| history::html(element, "landing-history", lang))?;
-    let filled = [
+    let replacements = [
         ("fingerprint", fingerprint()?),
         ("lanes", LANES.end().to_string()),
         ("scenarios", builtin::SCENARIOS.len().to_string()),
@@ -54,13 +54,13 @@ fn body(lang: Lang, folder: &str, runs: &RunCache) -> Result<String> {
         ("chapters", lessons(lang, folder)?),
         ("address", "https://example.org/switchyard/".to_owned()),
     ];
-    for (name, text) in filled {
+    for (name, text) in replacements {
         body = body.replace(&format!("[[{name}]]"), &text);
     }
     Ok(body)
 }
 
-/// What the command line says last of the run that the page names: the hash of every event.
+/// Returns the last line that the command line prints for the page's example run: the hash of all events.
 fn fingerprint() -> Result<String> {
     let scenario = builtin::scenario("leader-crash").context("it comes with the program")?;
     let mut session = Session::new(scenario).context("a built-in scenario")?;
@@ -68,7 +68,7 @@ fn fingerprint() -> Result<String> {
     Ok(format!("fingerprint {} of {} events", session.fingerprint(), session.world().next_seq().0))
 }
 
-/// The lessons by their titles, in order, as their contents have them.
+/// Returns HTML links to the lessons, grouped and ordered as in their table of contents.
 fn lessons(lang: Lang, folder: &str) -> Result<String> {
     let book = book::read_chapters(learn::BOOK.source_folder, lang)?;
     let item = |item: &BookItem| match item {
@@ -80,8 +80,8 @@ fn lessons(lang: Lang, folder: &str) -> Result<String> {
         }
         _ => String::new(),
     };
-    // Before the first part stands the page that lists the others.
-    let all: String = book.items.iter().map(item).collect();
-    let (_, parts) = all.split_once("</div>").context("the lessons are in parts")?;
+    // Drop the index page, which precedes the first part.
+    let html: String = book.items.iter().map(item).collect();
+    let (_, parts) = html.split_once("</div>").context("the lessons are in parts")?;
     Ok(format!("<div class=\"parts\">{parts}</ol></div></div>"))
 }

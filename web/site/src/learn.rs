@@ -1,9 +1,6 @@
 //! The lessons: Markdown in two languages, with figures, questions, exercises and measured numbers that runs fill in.
 //!
-//! A chapter says `{{two-choices: all.turnaround.mean s}}` where a number belongs, and the number is what a run of that
-//! scenario comes to when the book is built. So prose cannot disagree with the simulator, and both languages say the same.
-//! [`marker`] reads these places, [`runs`] runs the scenarios, and [`figure`], [`question`] and [`exercise`] write the parts
-//! that have more to them. The other books are filled in the same way.
+//! A chapter contains a marker such as `{{two-choices: all.turnaround.mean s}}` in place of a number, which is computed by running that scenario when the book is built. The prose therefore always agrees with the simulator, in both languages. [`marker`] expands the markers, [`runs`] runs the scenarios, and [`figure`], [`question`] and [`exercise`] render the more complex parts. The other books are expanded in the same way.
 
 pub mod runs;
 pub mod marker;
@@ -45,7 +42,7 @@ pub const BOOK: Book = Book {
     ],
 };
 
-/// Where the lessons' sources are.
+/// Returns the folder of the lessons' sources.
 pub fn lessons_folder() -> PathBuf {
     crate::static_folder().join("learn")
 }

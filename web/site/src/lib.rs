@@ -1,7 +1,6 @@
-//! The books beside the playground, in which every figure and every measured number comes out of a run.
+//! The static site around the playground. Every figure and measured number in its books is computed by a simulation run.
 //!
-//! [`book`] makes them, [`learn`] has what the lessons are made of, [`reference`] writes a page for every policy, [`guide`]
-//! is for teachers, [`manual`] for users. [`landing`] and [`gallery`] are single pages in a [`frame`].
+//! [`book`] builds the books, [`learn`] renders the lessons, and [`reference`] writes a page for every policy. [`guide`] is for teachers and [`manual`] for users. [`landing`] and [`gallery`] are single pages that use the template in [`frame`].
 
 pub mod learn;
 pub mod stills;
@@ -20,8 +19,8 @@ use switchyard_picture::text::Lang;
 /// Both languages with the names of their folders.
 pub const LANGUAGES: [(Lang, &str); 2] = [(Lang::En, "en"), (Lang::Zh, "zh")];
 
-/// The folder `static`. `SWITCHYARD_SOURCES` names that of another checkout.
+/// Returns the repository's `static` folder. Set `SWITCHYARD_SOURCES` to use that of another checkout.
 pub fn static_folder() -> PathBuf {
-    let own = || Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("it lies in web/site").join("static");
-    std::env::var_os("SWITCHYARD_SOURCES").map_or_else(own, PathBuf::from)
+    let default_folder = || Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("it lies in web/site").join("static");
+    std::env::var_os("SWITCHYARD_SOURCES").map_or_else(default_folder, PathBuf::from)
 }

@@ -40,23 +40,23 @@ enum Command {
     Figure(figure::Options),
 }
 
-/// Writes the pages even of lessons that lack something, so that they can be looked at.
+/// Checks the lessons `keys` and writes their pages. The pages are written even if checks fail, so that they can be previewed.
 fn lessons(keys: &[String], out: &Path) -> Result<()> {
-    let mut faults = Vec::new();
+    let mut problems = Vec::new();
     for key in keys {
-        faults.extend(lint::problems(key)?);
-        faults.extend(exercise::check(key).err().map(|error| format!("the exercise {key}: {error:#}")));
+        problems.extend(lint::problems(key)?);
+        problems.extend(exercise::check(key).err().map(|error| format!("the exercise {key}: {error:#}")));
     }
-    faults.extend(book::preview(out, keys).err().map(|error| format!("{error:#}")));
-    ensure!(faults.is_empty(), "{}", faults.join("\n"));
+    problems.extend(book::preview(out, keys).err().map(|error| format!("{error:#}")));
+    ensure!(problems.is_empty(), "{}", problems.join("\n"));
     Ok(())
 }
 
 fn main() -> ExitCode {
     switchyard::script::install();
-    // Clap ends the program by itself for --help, --version and calls that make no sense.
+    // Clap exits the process for `--help`, `--version` and invalid arguments.
     let Cli { command } = Cli::parse();
-    let done = match command {
+    let result = match command {
         Command::Build { out } => book::build(&out)
             .and_then(|()| landing::build(&out))
             .and_then(|()| gallery::build(&out))
@@ -64,7 +64,7 @@ fn main() -> ExitCode {
         Command::Lesson { keys, out } => lessons(&keys, &out),
         Command::Figure(options) => figure::figure(&options),
     };
-    match done {
+    match result {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             // A closed standard error leaves no way to report the failure.

@@ -2,7 +2,7 @@
 //!
 //! The reference of scenario fields is generated from the schema ([`fields`]). That of the commands is generated from clap by a
 //! test of the command line, into `commands.md`, so that the site does not compile the command line. The examples are run
-//! by `core/tests/suite/manual.rs`. A line that is only a link to a generated file stands for its content.
+//! by `core/tests/suite/manual.rs`. A line that is only a link to a generated file is replaced by that file's content.
 
 pub mod schema;
 pub mod examples;
@@ -45,21 +45,21 @@ pub const BOOK: Book = Book {
 const ENGLISH_ONLY: &str = "<p class=\"english-only\" lang=\"zh-Hans\">本章只有英文版。术语的中英对照见\
     <a href=\"glossary.html\">术语表</a>。</p>";
 
-/// The folders of the example nodes, and the endings of the programs in each.
+/// The folders of the example nodes, and the file extensions to copy from each.
 const NODES: [(&str, &str); 5] = [("python", "py"), ("javascript", "mjs"), ("rust", "rs"), ("go", "go"), ("go", "mod")];
 
-/// Copies the plot and the example nodes into the site at `out`, beside the manual's languages.
+/// Copies the plot and the example nodes into the site at `out`, next to the manual's language folders.
 ///
 /// # Errors
-/// A file cannot be read or written.
+/// Returns an error if a file cannot be read or written.
 pub fn copy_files(out: &Path) -> Result<()> {
     fs::copy(static_folder().join("manual/real.svg"), out.join(BOOK.place.folder()).join("real.svg"))?;
-    for (language, ending) in NODES {
+    for (language, extension) in NODES {
         let out = out.join(BOOK.place.folder()).join("nodes").join(language);
         fs::create_dir_all(&out)?;
         for entry in fs::read_dir(static_folder().join("manual/nodes").join(language))? {
             let entry = entry?;
-            if entry.path().extension().is_some_and(|found| found == ending) {
+            if entry.path().extension().is_some_and(|found| found == extension) {
                 fs::copy(entry.path(), out.join(entry.file_name()))?;
             }
         }
@@ -67,7 +67,7 @@ pub fn copy_files(out: &Path) -> Result<()> {
     Ok(())
 }
 
-/// The table of the example nodes, with links to their files.
+/// Returns the Markdown `table` of example nodes with links to their source files.
 fn nodes(table: &str, lang: Lang) -> String {
     let row = |row: &str| {
         let mut cells: Vec<_> = row.split(" | ").map(str::to_owned).collect();
@@ -86,7 +86,7 @@ fn nodes(table: &str, lang: Lang) -> String {
     [head].into_iter().chain(rows.lines()).map(row).collect()
 }
 
-/// Reads the table of contents line by line: mdBook's reader wants a file for each chapter in each language.
+/// Loads the chapters by parsing the table of contents directly, because mdBook's loader requires a file for each chapter in each language.
 fn chapters(lang: Lang, runs: &RunCache) -> Result<Chapters> {
     let mut items = Vec::new();
     for line in read_static(&format!("manual/{}/SUMMARY.md", folder_of(lang)))?.lines().skip(1) {
@@ -104,22 +104,22 @@ fn chapter(name: &str, file: &str, lang: Lang, runs: &RunCache) -> Result<Chapte
     let text = read_static(&format!("manual/{}/{file}", folder_of(lang))).or_else(|_| {
         read_static(&format!("manual/en/{file}")).map(|text| text.replacen('\n', &format!("\n\n{ENGLISH_ONLY}\n"), 1))
     })?;
-    let mut below = Vec::new();
+    let mut subchapters = Vec::new();
     let mut expand = |line: &str| match linked_file(line) {
         Some("commands.md") => read_static("manual/commands.md"),
         Some("nodes/examples.md") => Ok(nodes(&read_static("manual/nodes/examples.md")?, lang)),
         Some("fields.md") => fields::pages(lang, runs).map(|(top_level, pages)| {
-            below = pages;
+            subchapters = pages;
             top_level
         }),
         _ => Ok(line.to_owned()),
     };
     let text = add_captions(&text, lang).lines().map(|line| Ok(expand(line)? + "\n")).collect::<Result<String>>()?;
-    let sub_items = below.into_iter().map(BookItem::Chapter).collect();
+    let sub_items = subchapters.into_iter().map(BookItem::Chapter).collect();
     Ok(Chapter { sub_items, ..Chapter::new(name, text, file, Vec::new()) })
 }
 
-/// The file beside the languages' folders that `line` links to, if the link is all of the line.
+/// Returns the target if `line` is just a link to a file in the parent of the language folders.
 fn linked_file(line: &str) -> Option<&str> {
     line.strip_prefix('[')?.split_once("](../")?.1.strip_suffix(')')
 }

@@ -1,29 +1,29 @@
-//! A still figure in pixels, with the fonts of this machine.
+//! Rasterises an SVG figure to PNG, using the system's fonts.
 
 use anyhow::{Context as _, Result, bail, ensure};
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{Options, Tree};
 
-/// How many pixels there are in one of CSS, either way: enough for print and for sharp screens.
+/// Output pixels per CSS pixel along each axis, enough for print and high-density screens.
 const SCALE: u32 = 2;
-/// The most pixels that a picture has.
+/// Maximum number of pixels in an image.
 const PIXELS_MAX: u64 = 200_000_000;
-/// Faces without serifs that are likely to be there, the first choice first.
+/// Commonly installed sans-serif fonts, in order of preference.
 const FONT_FAMILIES: [&str; 8] =
     ["Inter", "Noto Sans", "DejaVu Sans", "Liberation Sans", "Roboto", "Arial", "Helvetica", "Segoe UI"];
 
-/// The picture as a PNG file.
+/// Renders `svg` and returns the bytes of a PNG file.
 ///
 /// # Errors
-/// There is no font on this machine, or the picture is too large.
+/// Returns an error if no font is installed or the image is too large.
 pub fn png(svg: &str) -> Result<Vec<u8>> {
     let mut options = Options::default();
     let fonts = options.fontdb_mut();
     fonts.load_system_fonts();
-    let there = |name: &&str| fonts.faces().any(|face| face.families.iter().any(|(family, _)| family == name));
-    let known = FONT_FAMILIES.iter().find(|name| there(name)).map(|name| (*name).to_owned());
-    let any = || Some(fonts.faces().next()?.families.first()?.0.clone());
-    let Some(face) = known.or_else(any) else { bail!("there is no font on this machine: write the figure as .svg") };
+    let is_installed = |name: &&str| fonts.faces().any(|face| face.families.iter().any(|(family, _)| family == name));
+    let preferred = FONT_FAMILIES.iter().find(|name| is_installed(name)).map(|name| (*name).to_owned());
+    let fallback = || Some(fonts.faces().next()?.families.first()?.0.clone());
+    let Some(face) = preferred.or_else(fallback) else { bail!("there is no font on this machine: write the figure as .svg") };
     fonts.set_sans_serif_family(face);
     let tree = Tree::from_str(&resolve_css_vars(svg), &options).context("the picture cannot be read back")?;
     let size = tree.size().to_int_size();
@@ -38,7 +38,7 @@ pub fn png(svg: &str) -> Result<Vec<u8>> {
     Ok(picture.encode_png()?)
 }
 
-/// The picture with what variables of a style sheet are by default: `var(--ink, #123456)` is `#123456`.
+/// Replaces CSS variables with their fallback values: `var(--ink, #123456)` becomes `#123456`.
 fn resolve_css_vars(svg: &str) -> String {
     let mut out = String::with_capacity(svg.len());
     let mut parts = svg.split("var(--");
@@ -56,13 +56,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn variables_become_what_they_are_by_default() {
+    fn css_variables_resolve_to_their_fallbacks() {
         let style = ".a{fill:var(--ink, #123456);stroke:var(--line,#fff)} .b{fill:#000}";
         assert_eq!(resolve_css_vars(style), ".a{fill:#123456;stroke:#fff} .b{fill:#000}");
     }
 
     #[test]
-    fn a_picture_has_two_pixels_for_each_of_css_and_its_colours() {
+    fn png_is_scaled_by_two_and_keeps_colours() {
         let svg = "<svg xmlns='http://www.w3.org/2000/svg' width='20' height='10'><style>.a{fill:var(--x,#0000ff)}</style><rect class='a' width='10' height='10'/></svg>";
         let picture = Pixmap::decode_png(&png(svg).unwrap()).unwrap();
         assert_eq!(picture.width(), 40);

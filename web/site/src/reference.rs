@@ -1,7 +1,6 @@
 //! The reference: a page for every policy of every family, written from the core's tables.
 //!
-//! What a family decides is prose (`static/reference/`); everything else comes from the tables, from the text catalogue, and
-//! from runs of the built-in scenario that shows a policy. A new policy is in the book without a line of this.
+//! Each family's overview is written prose (`static/reference/`). Everything else comes from the policy tables, the text catalogue and runs of each policy's demo scenario, so a new policy appears without changes to this module.
 
 pub mod policy;
 pub mod moment;
@@ -19,8 +18,7 @@ use policy::{FAMILIES, Policy};
 use switchyard_picture::text::Lang;
 use switchyard_places::Place;
 
-/// The reference's book. Not on one page for printing: it would be a hundred pages of paper, heavier than any other page
-/// by far. Each page has a form for paper, an overview fits on two sheets.
+/// The reference book. It has no combined print page, which would fill a hundred sheets and be by far the largest page. Each page can be printed separately, and an overview fits on two sheets.
 pub const BOOK: Book = Book {
     place: Place::Reference,
     source_folder: "reference",
@@ -39,7 +37,7 @@ pub const BOOK: Book = Book {
     ],
 };
 
-/// Where an overview has the table of its family.
+/// The marker in an overview that is replaced by the family's table of policies.
 const ENTRIES: &str = "{{entries}}";
 
 fn chapters(lang: Lang, runs: &RunCache) -> Result<Chapters> {
@@ -57,7 +55,7 @@ fn chapters(lang: Lang, runs: &RunCache) -> Result<Chapters> {
     outcome.map(|()| book)
 }
 
-/// Puts its family's pages below an overview; the start has none.
+/// Adds the policy table and a subchapter per policy to a family's overview. Leaves the index page unchanged.
 fn fill(chapter: &mut Chapter, lang: Lang, runs: &RunCache, lessons: &Lessons) -> Result<()> {
     let file = chapter.path.clone().unwrap_or_default();
     let key = file.file_stem().unwrap_or_default().to_string_lossy();
@@ -69,16 +67,16 @@ fn fill(chapter: &mut Chapter, lang: Lang, runs: &RunCache, lessons: &Lessons) -
     ensure!(chapter.content.contains(ENTRIES), "{}: {ENTRIES} is missing", file.display());
     chapter.content = chapter.content.replace(ENTRIES, &page::table(&policies, lang));
     for policy in &policies {
-        let above = page::FamilyInfo { family: &chapter.name, policies: &policies };
-        let text = page::markdown(policy, &above, lang, runs, lessons).with_context(|| policy.file())?;
-        let names = vec![chapter.name.clone()];
-        let below = Chapter::new(&policy.name, text, format!("{}.md", policy.stem()), names);
-        chapter.sub_items.push(BookItem::Chapter(below));
+        let family_info = page::FamilyInfo { family: &chapter.name, policies: &policies };
+        let text = page::markdown(policy, &family_info, lang, runs, lessons).with_context(|| policy.file())?;
+        let parent_names = vec![chapter.name.clone()];
+        let subchapter = Chapter::new(&policy.name, text, format!("{}.md", policy.stem()), parent_names);
+        chapter.sub_items.push(BookItem::Chapter(subchapter));
     }
     Ok(())
 }
 
-/// Every policy, in a language.
+/// Returns all policies, with their names and summaries in `lang`.
 pub fn policies(lang: Lang) -> Vec<Policy> {
     FAMILIES.iter().flat_map(|family| (family.policies)(lang)).collect()
 }

@@ -1,4 +1,4 @@
-//! Where a run comes from: a file of any format that the core reads, a built-in scenario, or a shared link.
+//! Loads a run from a file in any supported format, a built-in scenario or a shared link.
 
 use anyhow::{Context as _, Result, bail};
 use std::fs::{self, File};
@@ -8,21 +8,21 @@ use switchyard::clock::Time;
 use switchyard::scenario::{Scenario, Step, TEXT_LIMIT};
 use switchyard::{builtin, hint, import, link};
 
-/// A run, and the moment that a link is about.
+/// A loaded scenario. A link also supplies manual inputs and a time.
 pub struct RunSource {
     pub scenario: Scenario,
     pub inputs: Vec<Step>,
     pub at: Option<Time>,
-    /// What of the file is not in the scenario.
+    /// Notes on the parts of the file that the import ignored.
     pub notes: Vec<String>,
 }
 
-/// Finds a run by what a person calls it.
+/// Loads the run named by `source`: a link, a file path or the key of a built-in scenario.
 pub fn find(source: &str) -> Result<RunSource> {
-    let found = |scenario| RunSource { scenario, inputs: Vec::new(), at: None, notes: Vec::new() };
+    let from_scenario = |scenario| RunSource { scenario, inputs: Vec::new(), at: None, notes: Vec::new() };
     if link::is_link(source) {
         let link = link::decode(source)?;
-        return Ok(RunSource { inputs: link.inputs().to_vec(), at: Some(link.at), ..found(link.scenario) });
+        return Ok(RunSource { inputs: link.inputs().to_vec(), at: Some(link.at), ..from_scenario(link.scenario) });
     }
     let file = Path::new(source);
     if !file.exists() {
@@ -31,7 +31,7 @@ pub fn find(source: &str) -> Result<RunSource> {
             let hint = hint::hint(source, &keys);
             bail!("there is no file {source:?}, and no built-in scenario of that name{hint}");
         };
-        return Ok(found(scenario));
+        return Ok(from_scenario(scenario));
     }
     let size = fs::metadata(file).with_context(|| format!("{source} cannot be read"))?.len();
     if size > TEXT_LIMIT as u64 {
@@ -41,5 +41,5 @@ pub fn find(source: &str) -> Result<RunSource> {
     let opened = File::open(file).with_context(|| format!("{source} cannot be opened"))?;
     opened.take(TEXT_LIMIT as u64).read_to_end(&mut bytes).with_context(|| format!("{source} cannot be read"))?;
     let imported = import::open(source, &bytes).with_context(|| source.to_owned())?;
-    Ok(RunSource { notes: imported.ignored, ..found(imported.scenario) })
+    Ok(RunSource { notes: imported.ignored, ..from_scenario(imported.scenario) })
 }

@@ -3,21 +3,20 @@
 use crate::learn::element::escaped;
 use mdbook_driver::book::{BookItem, Chapter};
 
-/// The link to everything on one page.
-pub const PRINT: &str = "<a class=\"print\" href=\"print.html\">[[print]]</a>";
+/// The link to the single-page print version.
+/*>>PRINT_LINK*/ pub const PRINT: &str = "<a class=\"print\" href=\"print.html\">[[print]]</a>";
 
-/// The chapters as a list of links, those below another only where it or one of them is `file`: a page carries the names
-/// of its own family, not of all.
+/// Returns the chapters as an HTML list of links. Only the branch that contains the current page, `file`, lists its subchapters.
 pub fn list(items: &[BookItem], file: &str) -> String {
-    let line = |chapter: &Chapter| {
-        let here = address(chapter);
-        let current = if here == file { " aria-current=\"page\"" } else { "" };
-        let open = contains_file(chapter, file) && !chapter.sub_items.is_empty();
-        let below = if open { list(&chapter.sub_items, file) } else { String::new() };
-        format!("<li><a href=\"{here}\"{current}>{}</a>{below}</li>", escaped(&chapter.name))
+    let chapter_item = |chapter: &Chapter| {
+        let href = address(chapter);
+        let current = if href == file { " aria-current=\"page\"" } else { "" };
+        let is_expanded = contains_file(chapter, file) && !chapter.sub_items.is_empty();
+        let children = if is_expanded { list(&chapter.sub_items, file) } else { String::new() };
+        format!("<li><a href=\"{href}\"{current}>{}</a>{children}</li>", escaped(&chapter.name))
     };
     let item = |item: &BookItem| match item {
-        BookItem::Chapter(chapter) => line(chapter),
+        BookItem::Chapter(chapter) => chapter_item(chapter),
         BookItem::PartTitle(title) => format!("<li class=\"part\">{}</li>", escaped(title)),
         _ => String::new(),
     };
@@ -25,10 +24,10 @@ pub fn list(items: &[BookItem], file: &str) -> String {
 }
 
 fn contains_file(chapter: &Chapter, file: &str) -> bool {
-    address(chapter) == file || chapters(&chapter.sub_items).any(|below| contains_file(below, file))
+    address(chapter) == file || chapters(&chapter.sub_items).any(|child| contains_file(child, file))
 }
 
-/// The chapters among the items.
+/// Returns the chapters among `items`.
 pub fn chapters(items: &[BookItem]) -> impl Iterator<Item = &Chapter> {
     items.iter().filter_map(|item| match item {
         BookItem::Chapter(chapter) => Some(chapter),
@@ -36,7 +35,7 @@ pub fn chapters(items: &[BookItem]) -> impl Iterator<Item = &Chapter> {
     })
 }
 
-/// The file of a chapter's page.
+/// Returns the file name of a chapter's page.
 pub fn address(chapter: &Chapter) -> String {
     format!("{}.html", super::stem(chapter))
 }

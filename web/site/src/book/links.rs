@@ -1,13 +1,12 @@
-//! Links are written for a clone, and name a file of the repository. This turns them into addresses of the site.
+//! Rewrites Markdown links for the site. In the sources they point to repository files, so that they work in a clone.
 //!
-//! A chapter's address follows from its file. Any other page is named by the link's title, from the root of the site:
-//! `[playground](../../site.md "play/")`.
+//! A chapter's URL is derived from its file. For any other page, the link's title gives the path from the site root: `[playground](../../site.md "play/")`.
 
 use super::{BOOKS, Book};
 use mdbook_markdown::pulldown_cmark::{Event, LinkType, Tag};
 use mdbook_markdown::{MarkdownOptions, new_cmark_parser};
 
-/// A chapter of `book` with the links that its page needs. mdBook then turns `.md` into `.html`.
+/// Returns the `markdown` of a chapter with its links rewritten for the site. mdBook then turns `.md` into `.html`.
 pub fn to_site(book: &Book, markdown: &str) -> String {
     let mut out = String::new();
     let mut copied = 0;
@@ -23,7 +22,7 @@ pub fn to_site(book: &Book, markdown: &str) -> String {
     out + &markdown[copied..]
 }
 
-/// From the root of the site; none for a link that is right as it is.
+/// Returns a link's target relative to the site root, or `None` if it needs no rewriting.
 fn address(book: &Book, target: &str, title: &str) -> Option<String> {
     if target.contains(':') {
         return None;
@@ -39,10 +38,10 @@ fn address(book: &Book, target: &str, title: &str) -> Option<String> {
     Some(format!("{}/{rest}", other.place.folder()))
 }
 
-/// Within a book the reader keeps the language: a chapter that has only an English file has a page in both.
+/// Makes `address` relative to the pages of `book`. Links within the book keep the reader's language, since even an English-only chapter has a page in both.
 fn relative(book: &Book, address: &str) -> String {
-    let own = address.strip_prefix(book.place.folder());
-    let page = own.and_then(|rest| rest.strip_prefix("/en/").or(rest.strip_prefix("/zh/")));
+    let path_in_book = address.strip_prefix(book.place.folder());
+    let page = path_in_book.and_then(|rest| rest.strip_prefix("/en/").or(rest.strip_prefix("/zh/")));
     page.map_or_else(|| book.root_path() + address, str::to_owned)
 }
 
@@ -53,14 +52,14 @@ mod tests {
 
     #[test]
     fn a_link_to_a_file_becomes_the_address_of_its_page() {
-        for (book, written, built) in [
+        for (book, source, expected) in [
             (manual::BOOK, "[a](../../guide/en/hall.md#keys)", "[a](../../embed/guide/en/hall.md#keys)"),
             (guide::BOOK, "[a](../../manual/zh/scripts.md)", "[a](../../../manual/zh/scripts.md)"),
             (manual::BOOK, "[a](../en/limits.md#scenarios)", "[a](limits.md#scenarios)"),
             (guide::BOOK, "[`a`](../../site.md \"play/#jobs\").", "[`a`](../../../play/#jobs)."),
             (manual::BOOK, "[a](../fields.md#data \"manual/en/fields-data.html\")", "[a](fields-data.html)"),
         ] {
-            assert_eq!(to_site(&book, written), built);
+            assert_eq!(to_site(&book, source), expected);
         }
     }
 

@@ -1,44 +1,42 @@
-//! The page for printing: all of a book, without what paper has no use for.
+//! The print page: a whole book with its interactive parts removed.
 
 use crate::learn::figure;
 
-/// The page with one still of each figure, the first value's for wide screens, and without links into the playground.
-/// Paper has no knobs, and links are the heaviest part of a page.
+/// Returns `page` prepared for print. Each figure keeps only the wide image of its first variant, since variants cannot be switched on paper. Playground links are removed, as they are the largest part of a page.
 pub fn page(page: &str) -> String {
     let page = strip_elements(page, "div", "class=\"still narrow\"");
     let page = strip_elements(&page, "p", "class=\"open\"");
     let page = dedup_run_links(&page);
-    // A knob still tells which value is shown.
+    // The disabled radio buttons still show which variant is printed.
     let page = page.replace("<fieldset class=\"knob\">", "<fieldset class=\"knob\" disabled>");
-    // No policy allows a style attribute.
+    // The content security policy forbids `style` attributes.
     let page = page.replace("style=\"break-before: page; page-break-before: always;\"", "class=\"break\"");
-    // One aside is a landmark of its page, and eight of one name are none.
+    // An `<aside>` is an ARIA landmark, and many landmarks with the same name are useless.
     let page = page.replace("<aside ", "<aside role=\"note\" ");
     (0..figure::VALUES_MAX).fold(page, |page, number| {
         let (class, sentence) = (format!("class=\"variant v{number}\""), "<p class=\"said\">");
-        // The sentences of all steps stay.
+        // Keep the captions of all steps.
         let page = page.replace(&format!("<div {class}>{sentence}"), &format!("<div>{sentence}{}. ", number + 1));
         if number == 0 { page } else { strip_elements(&page, "div", &class) }
     })
 }
 
-/// The page with each figure's run in the link below it alone: the page's script passes it on to the element. A run is the
-/// part of a page that packs worst.
+/// Removes the `scenario` attribute of each figure. The link below the figure has the same encoded run, and the page's script copies it to the element. Encoded runs compress worse than anything else on a page.
 pub fn dedup_run_links(page: &str) -> String {
     const ELEMENT: &str = "<switchyard-figure";
     let opening = format!("{ELEMENT} scenario=\"");
     let mut parts = page.split(&opening);
     let first = parts.next().unwrap_or_default().to_owned();
-    // The value has no quote in it: it is a link.
+    // The value is an encoded link, so it contains no quotes.
     let rest = |part: &str| part.split_once('"').map_or("", |(_, rest)| rest).to_owned();
     parts.fold(first, |page, part| page + ELEMENT + &rest(part))
 }
 
-/// The page without the elements of this name whose first attribute is this one.
+/// Removes every `name` element whose first attribute is `attribute`, including its contents.
 fn strip_elements(page: &str, name: &str, attribute: &str) -> String {
     let opening = format!("<{name} {attribute}");
     let closing = format!("</{name}>");
-    let opened = |text: &str| text.matches(&format!("<{name} ")).count() + text.matches(&format!("<{name}>")).count();
+    let count_opening_tags = |text: &str| text.matches(&format!("<{name} ")).count() + text.matches(&format!("<{name}>")).count();
     let mut out = String::with_capacity(page.len());
     let mut rest = page;
     while let Some((before, after)) = rest.split_once(&opening) {
@@ -46,7 +44,7 @@ fn strip_elements(page: &str, name: &str, attribute: &str) -> String {
         rest = after;
         let mut depth = 1;
         while let Some((inside, after)) = rest.split_once(&closing).filter(|_| depth > 0) {
-            depth = depth + opened(inside) - 1;
+            depth = depth + count_opening_tags(inside) - 1;
             rest = after;
         }
     }
@@ -58,13 +56,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_element_goes_with_all_that_it_holds() {
+    fn strip_elements_removes_nested_content() {
         let page = "<div>a<div class=\"x\" id=\"y\">b<div>c</div><div id=\"z\">d</div></div>e</div>";
         assert_eq!(strip_elements(page, "div", "class=\"x\""), "<div>ae</div>");
     }
 
     #[test]
-    fn every_step_keeps_its_sentence_and_the_first_its_picture() {
+    fn print_page_keeps_all_step_captions_and_only_the_first_picture() {
         let step = |number, inner| format!("<div class=\"variant v{number}\">{inner}</div>");
         let steps =
             [step(0, "<p class=\"said\">a</p>"), step(1, "<p class=\"said\">b</p>"), step(0, "A"), step(1, "B")];
@@ -73,7 +71,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_is_taken_from_figures_and_not_from_code_that_shows_one() {
+    fn dedup_run_links_changes_figures_but_not_code_samples() {
         let page = "<switchyard-figure scenario=\"v2.1.a\" views=\"stage\">x</switchyard-figure><switchyard-figure exercise=\"log\"></switchyard-figure>\
             <code>&lt;switchyard-figure scenario=\"log\" views=\"stage\"&gt;</code>";
         assert_eq!(dedup_run_links(page), page.replace(" scenario=\"v2.1.a\"", ""));

@@ -1,25 +1,23 @@
-//! What the search looks through: the text of every section of a book.
+//! Extracts the text of every section of a book for the site search.
 //!
-//! `static/header/search.js` loads these files when the search is opened, and looks for the words in them as they are typed.
-//! There is no inverted index: a language's text is about 100 kB packed, and looking for a word as it stands needs no
-//! segmentation, which is what Chinese search in mdBook lacks (rust-lang/mdBook issues 1081 and 2393).
+//! `static/header/search.js` loads this data when the search opens and matches the query as it is typed. There is no inverted index: a language's text is about 100 kB compressed, and substring search needs no word segmentation, which mdBook lacks for Chinese (rust-lang/mdBook issues 1081 and 2393).
 
 use serde::Serialize;
 
 /// A section of a page.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Section {
-    /// Its address, seen from the pages of its language.
+    /// The section's URL, relative to the book's language folder.
     pub href: String,
-    /// The title of its page.
+    /// The title of the page that contains the section.
     pub page: String,
-    /// Its heading; empty before the first.
+    /// The section's heading. Empty for the text before the first heading.
     pub title: String,
-    /// Everything in it.
+    /// The section's plain text.
     pub text: String,
 }
 
-/// The sections of a page, by the headings of its second level.
+/// Splits a page into sections at its `<h2>` headings.
 pub fn sections(file: &str, html: &str) -> Vec<Section> {
     let main = html.split_once("<main").map_or(html, |(_, rest)| rest);
     let main = main.split_once("</main>").map_or(main, |(main, _)| main);
@@ -38,7 +36,7 @@ pub fn sections(file: &str, html: &str) -> Vec<Section> {
     main.split("<h2").enumerate().map(section).collect()
 }
 
-/// The words of some HTML, without pictures, measured figures and the answers of questions.
+/// Returns the text of `html`, omitting pictures, measured values and the answers to questions.
 fn plain_text(html: &str) -> String {
     let mut out = String::new();
     let mut rest = html;
@@ -65,14 +63,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_page_falls_into_sections_with_their_words() {
+    fn sections_split_a_page_and_extract_its_text() {
         let html = "<p>menu</p><main id=\"m\"><h1 id=\"a\">Queues &amp; more</h1><p>Why <em>wait</em>?</p>\
             <figure><svg><text>no</text></svg><p class=\"open\"><a>no</a></p><dl><dt>no</dt></dl><figcaption>One.</figcaption></figure>\
             <h2 id=\"b\"><a href=\"#b\">排队</a></h2><p>先来先服务</p><details><p>secret</p></details></main><p>end</p>";
         let found = sections("q.html", html);
-        let told: Vec<_> = found.iter().map(|part| [part.href.as_str(), &part.page, &part.title, &part.text]).collect();
+        let actual: Vec<_> = found.iter().map(|part| [part.href.as_str(), &part.page, &part.title, &part.text]).collect();
         assert_eq!(
-            told,
+            actual,
             [
                 ["q.html", "Queues & more", "", "Queues & more Why wait? One."],
                 ["q.html#b", "Queues & more", "排队", "先来先服务"],

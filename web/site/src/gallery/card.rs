@@ -10,13 +10,13 @@ use switchyard::lab::{Builtin, Group, builtins};
 use switchyard_picture::text::{GROUPS, Lang, scenario_group, scenario_headline, scenario_summary, scenario_title};
 use switchyard_places::Place;
 
-/// The scenarios to start with. All but the first stand in their own topics, too.
+/// The recommended starting scenarios. All but the first also appear under their own topics.
 pub const SAMPLES: [&str; 8] =
     ["playground", "paxos-duel", "detect-swim", "feedback", "two-choices", "hot-key", "gang-deadlock", "graph-heft"];
 
-/// A group of the playground's or the laboratory's chooser.
+/// A group of cards, matching a group in the scenario selector of the playground or the laboratory.
 pub struct Topic {
-    /// Its anchor, the same in both languages.
+    /// The topic's HTML anchor, which is the same in both languages.
     pub id: String,
     pub title: String,
     pub cards: Vec<Card>,
@@ -24,23 +24,23 @@ pub struct Topic {
 
 /// A scenario or an experiment.
 pub struct Card {
-    /// The program that opens it.
-    place: Place,
+    /// The site section that opens this card: the playground or the laboratory.
+    /*>>section*/ place: Place,
     key: &'static str,
     title: String,
-    sentence: String,
-    /// What else it is found by.
+    /*>>headline*/ sentence: String,
+    /// Additional text for the site search.
     summary: String,
     pub related: Vec<Link>,
 }
 
-/// All topics: the playground's, then the laboratory's.
+/// Returns the playground's topics, followed by the laboratory's.
 pub fn topics(lang: Lang) -> Result<Vec<Topic>> {
     let related = RelatedPages::read(lang)?;
     let mut topics = Vec::new();
     for group in GROUPS {
-        let own = TITLES.iter().map(|(key, _)| *key).filter(|key| scenario_group(key) == group);
-        let keys = own.chain(SAMPLES.into_iter().skip(1).filter(|_| group == GROUPS[0]));
+        let group_keys = TITLES.iter().map(|(key, _)| *key).filter(|key| scenario_group(key) == group);
+        let keys = group_keys.chain(SAMPLES.into_iter().skip(1).filter(|_| group == GROUPS[0]));
         let card = |key| Ok(Card { related: related.of_scenario(key)?, ..Card::of_scenario(key, lang)? });
         let cards = keys.map(card).collect::<Result<_>>()?;
         topics.push(Topic { id: anchor(Lang::En.translate(group)), title: lang.translate(group).to_owned(), cards });
@@ -56,12 +56,12 @@ pub fn topics(lang: Lang) -> Result<Vec<Topic>> {
 }
 
 fn anchor(title: &str) -> String {
-    let words = title.split(|sign: char| !sign.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
+    let words = title.split(|ch: char| !ch.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
     words.collect::<Vec<_>>().join("-").to_ascii_lowercase()
 }
 
 impl Card {
-    pub fn of_scenario(key: &'static str, lang: Lang) -> Result<Self> {
+    /*>>from_scenario*/ pub fn of_scenario(key: &'static str, lang: Lang) -> Result<Self> {
         let scenario = builtin::scenario(key).with_context(|| format!("there is no scenario {key}"))?;
         Ok(Self {
             place: Place::Playground,
@@ -73,24 +73,24 @@ impl Card {
         })
     }
 
-    fn of_experiment(builtin: &Builtin, lang: Lang) -> Self {
-        let [title, sentence] = [builtin.title(), builtin.summary()].map(|text| text.of(lang).to_owned());
+    /*>>from_experiment*/ fn of_experiment(builtin: &Builtin, lang: Lang) -> Self {
+        let [title, headline] = [builtin.title(), builtin.summary()].map(|text| text.of(lang).to_owned());
         Self {
             place: Place::Laboratory,
             key: builtin.name,
             title,
-            sentence,
+            sentence: headline,
             summary: String::new(),
             related: Vec::new(),
         }
     }
 
-    /// From the root of the site.
+    /// Returns the URL that opens this card, relative to the site root.
     pub fn address(&self) -> String {
         format!("{}/#{}", self.place.folder(), self.key)
     }
 
-    /// As an item of a list; its thumbnail is in the folder `thumbnails`. The picture says nothing that the sentence does not.
+    /// Returns the card as an HTML list item, with its image from the folder `thumbnails`. The image has no alt text, since it adds nothing to the headline.
     pub fn html(&self, thumbnails: &str) -> String {
         let link = |Link { href, label }: &Link| format!("<a href=\"{href}\">{}</a>", escaped(label));
         format!(
@@ -103,7 +103,7 @@ impl Card {
         )
     }
 
-    /// As the search reads it.
+    /// Returns the card's entry in the search data.
     pub fn search_entry(&self, lang: Lang) -> Value {
         let kind = match self.place {
             Place::Laboratory => lang.pick("Experiment", "实验"),

@@ -1,4 +1,4 @@
-//! What the playground says of each built-in scenario before its program is there. `static/loader/waiting.js` reads it.
+//! The headlines that the playground shows for built-in scenarios while its wasm module loads. `static/loader/waiting.js` reads them.
 
 use anyhow::{Context as _, Error, Result};
 use std::collections::BTreeMap;
@@ -8,14 +8,14 @@ use switchyard::world::World;
 use switchyard_picture::subject::Picture;
 use switchyard_picture::text::{Lang, Text, scenario_headline};
 
-/// By its key: the headline, and the words of the main button where that crashes the leader.
+/// Returns each scenario's headline by key, followed by the main button's label if that button crashes the leader.
 pub fn all(lang: Lang) -> Result<BTreeMap<&'static str, Vec<&'static str>>> {
-    let of = |key: &'static str| {
+    let entry = |key: &'static str| {
         let scenario = builtin::scenario(key).with_context(|| format!("there is no scenario {key}"))?;
         let headline = scenario_headline(lang, key).with_context(|| format!("{key} has no headline"))?;
         let view = World::new(&scenario).map_err(Error::msg)?.view();
-        let has_ring = view.control.len() > 1 && Picture::of(&scenario).is_none() && of_protocols(&scenario).is_empty();
-        Ok((key, [headline].into_iter().chain(has_ring.then(|| lang.translate(Text::LeadCrash))).collect()))
+        let shows_control_nodes = view.control.len() > 1 && Picture::of(&scenario).is_none() && of_protocols(&scenario).is_empty();
+        Ok((key, [headline].into_iter().chain(shows_control_nodes.then(|| lang.translate(Text::LeadCrash))).collect()))
     };
-    TITLES.iter().map(|(key, _)| of(key)).collect()
+    TITLES.iter().map(|(key, _)| entry(key)).collect()
 }

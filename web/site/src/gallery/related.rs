@@ -1,4 +1,4 @@
-//! The lesson and the reference page of a scenario. A scenario that no lesson or policy is about has none.
+//! Finds the lesson and the reference page related to a scenario, if any.
 
 use crate::book::folder_of;
 use crate::reference::lessons::{Lesson, Lessons};
@@ -19,7 +19,7 @@ use switchyard_places::Place;
 /// A scenario that has the default policy of every family.
 const DEFAULT_SCENARIO: &str = "version: 1\nnodes: [{count: 1}]";
 
-/// A link, from the gallery's page.
+/// A link whose `href` is relative to the gallery page.
 #[derive(Serialize)]
 pub struct Link {
     pub href: String,
@@ -41,33 +41,33 @@ impl RelatedPages {
         Ok(Self { lang, lessons: Lessons::read(lang)?, policies: policies(lang), defaults })
     }
 
-    /// The lesson that runs the scenario most, or else one that uses its policy, or that of its picture; and the page of that policy.
-    pub fn of_scenario(&self, key: &str) -> Result<Vec<Link>> {
+    /// Returns links to a lesson and to the reference page of the scenario's main policy. Prefers the lesson that runs the scenario most often, then one that uses the policy, then one with the same kind of picture.
+    /*>>for_scenario*/ pub fn of_scenario(&self, key: &str) -> Result<Vec<Link>> {
         let scenario = builtin::scenario(key).context("a built-in scenario")?;
         let policy = self.policy(key, &scenario)?;
-        let most = |runs: &dyn Fn(&Lesson) -> usize| {
-            self.lessons.all().filter(|lesson| runs(lesson) > 0).min_by_key(|lesson| Reverse(runs(lesson)))
+        let best_lesson = |score: &dyn Fn(&Lesson) -> usize| {
+            self.lessons.all().filter(|lesson| score(lesson) > 0).min_by_key(|lesson| Reverse(score(lesson)))
         };
-        let of_topic = |lesson: &Lesson| {
+        let topic_run_count = |lesson: &Lesson| {
             let topic = builtin::TITLES.iter().filter(|(other, _)| scenario_group(other) == scenario_group(key));
             topic.map(|(other, _)| lesson.run_count(other)).sum()
         };
-        let lesson = most(&|lesson| lesson.run_count(key)).or_else(|| {
-            // A lesson may use the policy in passing, as the one on the two generals does with retries.
+        let lesson = best_lesson(&|lesson| lesson.run_count(key)).or_else(|| {
+            // A lesson may use the policy only incidentally, as the Two Generals lesson uses retries.
             let first = self.lessons.using_policy(policy?).next()?;
-            most(&of_topic).filter(|_| of_topic(first) == 0).or(Some(first))
+            best_lesson(&topic_run_count).filter(|_| topic_run_count(first) == 0).or(Some(first))
         });
         let picture = PictureKind::of(&scenario);
         let lesson =
-            lesson.or_else(|| Picture::of_kind(picture).and_then(|_| most(&|lesson| lesson.picture_count(picture))));
+            lesson.or_else(|| Picture::of_kind(picture).and_then(|_| best_lesson(&|lesson| lesson.picture_count(picture))));
         let page = policy.map(|policy| {
             self.link(Place::Reference, &policy.file(), self.lang.pick("Reference: ", "参考："), &policy.name)
         });
         Ok(lesson.map(|lesson| self.lesson(lesson)).into_iter().chain(page).collect())
     }
 
-    /// The lesson of a group of experiments.
-    pub fn of_experiments(&self, group: Group) -> Vec<Link> {
+    /// Returns a link to the lesson for a group of experiments, if there is one.
+    /*>>for_experiments*/ pub fn of_experiments(&self, group: Group) -> Vec<Link> {
         let file = match group {
             Group::Consistency => "linearizable.html",
             Group::Coordination => "leases.html",
@@ -77,8 +77,7 @@ impl RelatedPages {
         self.lessons.all().filter(|lesson| lesson.file == file).map(|lesson| self.lesson(lesson)).collect()
     }
 
-    /// The policy that a scenario is about: of the families of its subject, the one whose page shows this scenario, or else the
-    /// first that it chooses. A default counts only where the picture is about that very decision.
+    /// Returns the scenario's main policy. Among the policies that it sets, prefers one whose reference page demonstrates this scenario, then the first in the families relevant to its picture. A default policy counts only if the picture illustrates that very decision.
     fn policy(&self, key: &str, scenario: &Scenario) -> Result<Option<&Policy>> {
         let (families, default): (&[&str], _) = match PictureKind::of(scenario) {
             PictureKind::Queue => (&["predict", "queue"], "queue"),
@@ -90,24 +89,24 @@ impl RelatedPages {
             PictureKind::Job | PictureKind::Autoscale | PictureKind::Ring => (&[], ""),
             _ => (&["consensus", "heal", "place", "detect"], ""),
         };
-        let own = serde_json::to_value(scenario)?;
+        let scenario_json = serde_json::to_value(scenario)?;
         let is_chosen = |policy: &&Policy| {
-            policy.key != "none" && uses_policy(&own, policy) && !uses_policy(&self.defaults, policy)
+            policy.key != "none" && uses_policy(&scenario_json, policy) && !uses_policy(&self.defaults, policy)
         };
-        let of = |family| self.policies.iter().filter(move |policy| policy.family == family);
-        let chosen = || families.iter().copied().flat_map(of).filter(is_chosen);
-        let is_shown = |policy: &&Policy| policy.demo_scenario() == Some(key);
-        let shown = || self.policies.iter().filter(is_chosen).find(is_shown);
-        Ok(chosen().find(is_shown).or_else(shown).or_else(|| chosen().next()).or_else(|| of(default).next()))
+        let in_family = |family| self.policies.iter().filter(move |policy| policy.family == family);
+        let chosen = || families.iter().copied().flat_map(in_family).filter(is_chosen);
+        let is_demonstrated = |policy: &&Policy| policy.demo_scenario() == Some(key);
+        let demonstrated = || self.policies.iter().filter(is_chosen).find(is_demonstrated);
+        Ok(chosen().find(is_demonstrated).or_else(demonstrated).or_else(|| chosen().next()).or_else(|| in_family(default).next()))
     }
 
     fn lesson(&self, lesson: &Lesson) -> Link {
         self.link(Place::Lessons, &lesson.file, self.lang.pick("Lesson: ", "课程："), &lesson.title)
     }
 
-    fn link(&self, place: Place, file: &str, kind: &str, title: &str) -> Link {
+    fn link(&self, section: Place, file: &str, kind: &str, title: &str) -> Link {
         Link {
-            href: format!("../../{}/{}/{file}", place.folder(), folder_of(self.lang)),
+            href: format!("../../{}/{}/{file}", section.folder(), folder_of(self.lang)),
             label: [kind, title].concat(),
         }
     }
@@ -117,11 +116,11 @@ fn uses_policy(scenario: &Value, policy: &Policy) -> bool {
     scenario.pointer(&format!("/{}", policy.path.replace('.', "/"))).is_some_and(|choice| has_key(choice, policy.key))
 }
 
-/// Whether a scenario's choice of policies has this key.
+/// Returns whether a scenario's policy setting, which may be a list, names the policy `key`.
 fn has_key(choice: &Value, key: &str) -> bool {
     match choice {
-        Value::Array(all) => all.iter().any(|one| has_key(one, key)),
-        one => one.as_str() == Some(key) || one.get(key).is_some(),
+        Value::Array(entries) => entries.iter().any(|entry| has_key(entry, key)),
+        entry => entry.as_str() == Some(key) || entry.get(key).is_some(),
     }
 }
 

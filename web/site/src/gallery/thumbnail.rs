@@ -1,4 +1,4 @@
-//! A thumbnail of each scenario and experiment in each language: its picture at the telling moment, as a file that follows the theme.
+//! Thumbnails for every scenario and experiment in each language: a picture of a representative time, as an SVG file that follows the colour theme.
 
 use crate::reference::moment::busy_time;
 use crate::{LANGUAGES, book};
@@ -14,43 +14,43 @@ use switchyard_picture::still::{Kind, Request, draw};
 use switchyard_picture::subject::Picture;
 use switchyard_places::Place;
 
-/// The width at which they are drawn, in CSS pixels.
+/// Drawing width of a scenario's picture, in CSS pixels.
 const WIDTH: u32 = 760;
-/// The same for the whole cluster, which needs room for two columns of workers.
+/// Drawing width of the whole cluster, which needs two columns of workers, in CSS pixels.
 const STAGE_WIDTH: u32 = 960;
-/// The same for the laboratory's diagrams.
+/// Drawing width of the laboratory's diagrams, in CSS pixels.
 const DIAGRAM_WIDTH: u32 = 480;
-/// How many are drawn at a time.
+/// Number of threads that draw thumbnails.
 const THREADS: usize = 4;
 
-/// The name of a thumbnail's file.
-pub fn file(place: Place, key: &str) -> String {
-    format!("{}-{key}.svg", place.folder())
+/// Returns the file name of a thumbnail.
+pub fn file(section: Place, key: &str) -> String {
+    format!("{}-{key}.svg", section.folder())
 }
 
-/// Writes all into the folders of the languages in `out`.
+/// Writes all thumbnails into the language folders under `out`.
 pub fn write_all(out: &Path) -> Result<()> {
     let scenarios = TITLES.iter().map(|(key, _)| (Place::Playground, *key));
-    let all: Vec<_> = scenarios.chain(builtins().map(|builtin| (Place::Laboratory, builtin.name))).collect();
+    let subjects: Vec<_> = scenarios.chain(builtins().map(|builtin| (Place::Laboratory, builtin.name))).collect();
     let style = style()?;
-    let write = |&(place, key): &(Place, &str)| {
-        let drawn = match place {
+    let write = |&(section, key): &(Place, &str)| {
+        let svgs = match section {
             Place::Laboratory => of_experiment(key),
             _ => of_scenario(builtin::scenario(key).context("a built-in scenario")?),
         };
-        for ((_, folder), svg) in LANGUAGES.into_iter().zip(drawn.with_context(|| key.to_owned())?) {
-            fs::write(out.join(folder).join(file(place, key)), crop(&svg, &style).context("a picture has a size")?)?;
+        for ((_, folder), svg) in LANGUAGES.into_iter().zip(svgs.with_context(|| key.to_owned())?) {
+            fs::write(out.join(folder).join(file(section, key)), crop(&svg, &style).context("a picture has a size")?)?;
         }
         Ok(())
     };
-    let share = |first: usize| all.iter().skip(first).step_by(THREADS).try_for_each(write);
+    let write_batch = |first: usize| subjects.iter().skip(first).step_by(THREADS).try_for_each(write);
     thread::scope(|scope| {
-        let shares: Vec<_> = (0..THREADS).map(|first| scope.spawn(move || share(first))).collect();
-        shares.into_iter().try_for_each(|share| share.join().expect("pictures are drawn without a panic"))
+        let handles: Vec<_> = (0..THREADS).map(|first| scope.spawn(move || write_batch(first))).collect();
+        handles.into_iter().try_for_each(|handle| handle.join().expect("pictures are drawn without a panic"))
     })
 }
 
-/// The tokens of both themes. An image does not inherit the page's, but its media query follows the page's colour scheme.
+/// Returns a `<style>` element with the colour variables of both themes. An image does not inherit the page's variables, but its media query follows the page's colour scheme.
 fn style() -> Result<String> {
     let tokens = book::read_static("styles/tokens.css")?;
     let colours = |selector: &str| {
@@ -70,17 +70,17 @@ fn style() -> Result<String> {
     ))
 }
 
-/// The picture at 3 to 2: a lower one in the middle, a higher one without its bottom.
+/// Fits `svg` to a 3:2 aspect ratio, centring a shorter picture and cutting the bottom off a taller one.
 fn crop(svg: &str, style: &str) -> Option<String> {
     let (width, height) = svg.split_once("viewBox=\"0 0 ")?.1.split_once('"')?.0.split_once(' ')?;
     let width: f64 = width.parse().ok()?;
     let height: f64 = height.parse().ok()?;
-    let room = (width / 1.5).round();
-    let top = ((height - room) / 2.0).min(0.0);
-    Some(format!("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 {top} {width} {room}\">{style}{svg}</svg>"))
+    let cropped_height = (width / 1.5).round();
+    let top = ((height - cropped_height) / 2.0).min(0.0);
+    Some(format!("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 {top} {width} {cropped_height}\">{style}{svg}</svg>"))
 }
 
-fn of_scenario(scenario: Scenario) -> Result<[String; 2]> {
+/*>>draw_scenario*/ fn of_scenario(scenario: Scenario) -> Result<[String; 2]> {
     let at = busy_time(&scenario)?;
     let width = if Picture::of(&scenario).is_some() { WIDTH } else { STAGE_WIDTH };
     let mut player = Player::new(scenario).map_err(Error::msg)?;
@@ -88,7 +88,7 @@ fn of_scenario(scenario: Scenario) -> Result<[String; 2]> {
     Ok(LANGUAGES.map(|(lang, _)| draw(&mut player, at, &request(lang))))
 }
 
-fn of_experiment(name: &str) -> Result<[String; 2]> {
+/*>>draw_experiment*/ fn of_experiment(name: &str) -> Result<[String; 2]> {
     let subject = LabInput::open(name).map_err(Error::msg)?;
     let Some(recording) = subject.recording().map_err(Error::msg)? else {
         return of_scenario(Scenario::parse(&subject.about().text)?);

@@ -6,9 +6,9 @@ use anyhow::Result;
 use switchyard::exercise::{Assignment, CODE_EXERCISES};
 use switchyard_picture::text::Lang;
 
-/// The form, hidden until its script runs. It is one line, so that Markdown leaves it as it is.
+/// Returns the form's HTML, hidden until its script runs. The HTML is a single line, so that Markdown leaves it unchanged.
 pub fn form(lang: Lang) -> Result<String> {
-    let say = |english, chinese| lang.pick(english, chinese);
+    let translate = |english, chinese| lang.pick(english, chinese);
     let lessons = read_chapters(learn::BOOK.source_folder, lang)?;
     let options = lessons.chapters().filter_map(|chapter| {
         let key = chapter.path.as_ref()?.file_stem()?.to_str().filter(|key| *key != "index")?;
@@ -21,33 +21,33 @@ pub fn form(lang: Lang) -> Result<String> {
     let kinds = format!(
         "<select name=\"kind\" data-testid=\"scorm-kind\"><option value=\"lesson\">{}</option>\
          <option value=\"exercise\">{}</option><option value=\"coding\">{}</option><option value=\"own\">{}</option></select>",
-        say("A whole lesson", "一整课"),
-        say("A lesson's exercise", "某一课的练习"),
-        say("A code exercise", "编程练习"),
-        say("An exercise of your own", "自己编写的练习"),
+        translate("A whole lesson", "一整课"),
+        translate("A lesson's exercise", "某一课的练习"),
+        translate("A code exercise", "编程练习"),
+        translate("An exercise of your own", "自己编写的练习"),
     );
     let lesson = format!("<select name=\"lesson\" data-testid=\"scorm-lesson\">{options}</select>");
-    let codings = CODE_EXERCISES.iter().filter_map(|(key, _)| {
+    let coding_options = CODE_EXERCISES.iter().filter_map(|(key, _)| {
         let title = escaped(Assignment::builtin(key)?.file().title.say(lang.code()));
         Some(format!("<option value=\"{key}\">{title}</option>"))
     });
     let coding =
-        format!("<select name=\"coding\" data-testid=\"scorm-coding\">{}</select>", codings.collect::<String>());
+        format!("<select name=\"coding\" data-testid=\"scorm-coding\">{}</select>", coding_options.collect::<String>());
     let link = "<input name=\"link\" type=\"text\" required spellcheck=\"false\" data-testid=\"scorm-link\">";
     let title = "<input name=\"heading\" type=\"text\" required maxlength=\"100\" data-testid=\"scorm-title\">";
     let fields = [
-        field("lesson exercise coding own", say("What to pack", "打包内容"), &kinds),
-        field("lesson exercise", say("Lesson", "课程"), &lesson),
-        field("coding", say("Exercise", "练习"), &coding),
-        field("own", say("The exercise's link", "练习的链接"), link),
-        field("own", say("Title in the course system", "在教学平台中的标题"), title),
+        field("lesson exercise coding own", translate("What to pack", "打包内容"), &kinds),
+        field("lesson exercise", translate("Lesson", "课程"), &lesson),
+        field("coding", translate("Exercise", "练习"), &coding),
+        field("own", translate("The exercise's link", "练习的链接"), link),
+        field("own", translate("Title in the course system", "在教学平台中的标题"), title),
     ];
     Ok(format!(
         "<div><link rel=\"stylesheet\" href=\"[[root]]scorm/form.css\"><form class=\"scorm\" hidden>{}\
          <button data-testid=\"scorm-save\">{}</button><p role=\"status\" data-testid=\"scorm-status\"></p></form>\
          <noscript><p>{}</p></noscript><script type=\"module\" src=\"[[root]]scorm/form.js\"></script></div>",
         fields.concat(),
-        say("Save the package", "保存课件包"),
-        say("Making a package needs JavaScript.", "生成课件包需要 JavaScript。"),
+        translate("Save the package", "保存课件包"),
+        translate("Making a package needs JavaScript.", "生成课件包需要 JavaScript。"),
     ))
 }

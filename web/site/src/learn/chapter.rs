@@ -1,4 +1,4 @@
-//! One chapter: what it is made of, and its Markdown with everything filled in.
+//! Expands the figures, questions, exercises and markers in a chapter's Markdown.
 
 use super::element::{Element, replace, replace_blocks};
 use super::exercise::ExerciseSpec;
@@ -10,28 +10,27 @@ use super::{curve, figure, history, marker};
 use anyhow::Result;
 use switchyard_picture::text::Lang;
 
-/// The name of the element that is a figure.
+/// The tag name of the figure element.
 pub const FIGURE: &str = "switchyard-figure";
 
-/// Writes an element as HTML. The text is its place, which keeps its parts apart from those of others.
+/// A function that renders an element as HTML. The `&str` is an ID that distinguishes the figure's controls from those of other figures.
 type Writer = fn(&Element<'_>, &str, &RunCache, Lang) -> Result<String>;
 
-/// The elements that are figures. [`FIGURE`] is first, since the others may write one.
+/// The figure tags and their renderers. [`FIGURE`] comes first, because the others may emit that tag.
 pub const FIGURES: &[(&str, Writer)] = &[
     (FIGURE, figure::html),
     (curve::ELEMENT, |element, _, runs, lang| curve::html(element, runs, lang)),
-    (history::ELEMENT, |element, place, _, lang| history::html(element, place, lang)),
+    (history::ELEMENT, |element, figure_id, _, lang| history::html(element, figure_id, lang)),
 ];
 
-/// The chapter's Markdown with figures, questions, exercises and measured numbers in it. `key` is its file's name
-/// without its ending.
+/// Returns `markdown` with its figures, questions, exercises and measured values expanded. `key` is the chapter's file name without its extension.
 ///
 /// # Errors
-/// The first part that cannot be written.
+/// Returns an error if any part cannot be parsed or rendered.
 pub fn expand(key: &str, markdown: &str, runs: &RunCache, lang: Lang) -> Result<String> {
-    let (markdown, codes) = mask_code(markdown);
+    let (markdown, snippets) = mask_code(markdown);
     let mut count = 0;
-    let mut place = || {
+    let mut next_figure_id = || {
         count += 1;
         format!("{key}-figure{count}")
     };
@@ -44,26 +43,26 @@ pub fn expand(key: &str, markdown: &str, runs: &RunCache, lang: Lang) -> Result<
     let text = marker::fill(&text, runs, lang)?;
     let text = FIGURES
         .iter()
-        .try_fold(text, |text, (name, html)| replace(&text, name, |element| html(element, &place(), runs, lang)))?;
-    // Last, as an exercise is a figure of its own.
+        .try_fold(text, |text, (name, html)| replace(&text, name, |element| html(element, &next_figure_id(), runs, lang)))?;
+    // Exercises come last, because their output contains a figure tag.
     let text = replace_blocks(&text, "exercise", |block| {
-        let written = ExerciseSpec::parse(block)?;
-        if puzzle::is_puzzle(&written.exercise) { puzzle::html(&written.exercise, lang) } else { written.html(lang) }
+        let spec = ExerciseSpec::parse(block)?;
+        if puzzle::is_puzzle(&spec.exercise) { puzzle::html(&spec.exercise, lang) } else { spec.html(lang) }
     })?;
-    Ok(codes.iter().enumerate().fold(text, |text, (number, code)| text.replace(&placeholder(number), code)))
+    Ok(snippets.iter().enumerate().fold(text, |text, (number, code)| text.replace(&placeholder(number), code)))
 }
 
-/// What stands for the code with this number while the rest is filled in: no chapter has these characters.
+/// Returns the placeholder for masked code snippet `number`. It uses private-use characters, which no chapter contains.
 fn placeholder(number: usize) -> String {
     format!("\u{e000}{number}\u{e001}")
 }
 
-/// The text without code that shows how figures and the like are written, and that code.
+/// Replaces code samples with placeholders, so that markup examples are not expanded. Returns the masked text and the snippets.
 fn mask_code(text: &str) -> (String, Vec<String>) {
-    let mut codes = Vec::new();
+    let mut snippets = Vec::new();
     let mut hide = |code: String| {
-        codes.push(code);
-        placeholder(codes.len() - 1)
+        snippets.push(code);
+        placeholder(snippets.len() - 1)
     };
     let mut out = String::with_capacity(text.len());
     let mut lines = text.split_inclusive('\n');
@@ -83,17 +82,17 @@ fn mask_code(text: &str) -> (String, Vec<String>) {
         }
         out += &if ["question", prediction::BLOCK, "exercise"].contains(&kind) { block } else { hide(block) };
     }
-    (out, codes)
+    (out, snippets)
 }
 
-/// A line in which code between single backticks is hidden where it could be taken for something else.
+/// Masks the inline code in `line` that could be mistaken for a marker or a figure.
 fn mask_inline_code(line: &str, hide: &mut impl FnMut(String) -> String) -> String {
     let parts: Vec<_> = line.split('`').collect();
     let last = parts.len() - 1;
-    let part = |(place, part): (usize, &&str)| {
-        let code = place % 2 == 1 && place < last;
-        let taken = part.contains("{{") || FIGURES.iter().any(|(name, _)| part.contains(name));
-        if code && taken { hide((*part).to_owned()) } else { (*part).to_owned() }
+    let part = |(index, part): (usize, &&str)| {
+        let is_code = index % 2 == 1 && index < last;
+        let looks_like_markup = part.contains("{{") || FIGURES.iter().any(|(name, _)| part.contains(name));
+        if is_code && looks_like_markup { hide((*part).to_owned()) } else { (*part).to_owned() }
     };
     parts.iter().enumerate().map(part).collect::<Vec<_>>().join("`")
 }
@@ -104,7 +103,7 @@ mod tests {
     use crate::learn::lessons_folder;
 
     #[test]
-    fn code_that_shows_how_a_lesson_is_written_stays_as_it_is() {
+    fn markup_in_code_samples_is_not_expanded() {
         let text = "a `{{nothing: b s}}` and {{convoy-fcfs: makespan s}}\n\n````markdown\n```question\nno: 1\n```\n````\n\n\
             ```html\n<switchyard-figure scenario=\"x\"></switchyard-figure>\n```\n\n`<switchyard-figure scenario=\"x\">`\n";
         let runs = RunCache::new(lessons_folder().join("scenarios"));

@@ -1,8 +1,8 @@
-//! Curves: what runs come to as dots, beside what formulas say as lines.
+//! Charts that compare simulation results (dots) with formulas (lines).
 //!
 //! `<curve-figure scenario="single-queue" knob="PATH" values="a | b" x="0.5 | 0.8" y="all.turnaround.mean" formula="1/(1-x)"
 //! names="measured | M/M/1" x-label="Load" x-format="%" y-label="Seconds">Caption.</curve-figure>` runs the scenario for each
-//! value, and for each setting in `lines`. With `knob="@"` the values are moments. Formulas alone are drawn over `range`.
+//! value, and for each setting in `lines`. With `knob="@"` the values are simulated times. Formulas alone are drawn over `range`.
 
 mod chart;
 
@@ -21,15 +21,15 @@ const ATTRIBUTES: [&str; 14] = [
     "scenario", "set", "knob", "values", "x", "y", "lines", "formula", "range", "names", "x-label", "y-label",
     "x-format", "y-format",
 ];
-/// The most values of a series; each is a run.
+/// Maximum number of values in a series. Each value costs one run.
 const VALUES_MAX: usize = 12;
-/// In how many straight pieces a formula is drawn.
-const PIECES: u32 = 100;
+/// Number of line segments used to draw a formula.
+/*>>SEGMENTS*/ const PIECES: u32 = 100;
 
-/// The figure as HTML.
+/// Renders the figure as HTML.
 ///
 /// # Errors
-/// What is wrong with it.
+/// Returns an error if an attribute is invalid or a run fails.
 pub fn html(element: &Element<'_>, runs: &RunCache, lang: Lang) -> Result<String> {
     let chart = chart(element, runs)?;
     Ok(figure_frame(
@@ -44,14 +44,14 @@ fn chart<'a>(element: &Element<'a>, runs: &RunCache) -> Result<Chart<'a>> {
     element.check_attributes(&ATTRIBUTES)?;
     let numbers = |name: &str| split_list(element.get(name)).map(parse_number).collect::<Result<Vec<_>>>();
     let is_measured = !element.get("scenario").is_empty();
-    let places = numbers(if element.get("x").is_empty() { "values" } else { "x" })?;
-    let ends = [places.as_slice(), &numbers("range")?].concat();
-    let (from, to) = ends.iter().fold((f64::MAX, f64::MIN), |(from, to), x| (from.min(*x), to.max(*x)));
+    let x_values = numbers(if element.get("x").is_empty() { "values" } else { "x" })?;
+    let x_extent = [x_values.as_slice(), &numbers("range")?].concat();
+    let (from, to) = x_extent.iter().fold((f64::MAX, f64::MIN), |(from, to), x| (from.min(*x), to.max(*x)));
     ensure!(from < to, "a curve has values, or a range");
 
     let mut series = Vec::new();
     for line in element.get("lines").split('|').filter(|_| is_measured) {
-        series.push(Series { name: "", points: measure_points(element, line, &places, runs)?, is_measured: true });
+        series.push(Series { name: "", points: measure_points(element, line, &x_values, runs)?, is_measured: true });
     }
     for formula in split_list(element.get("formula")) {
         series.push(Series { name: "", points: sample_formula(formula, from, to)?, is_measured: false });
@@ -63,17 +63,17 @@ fn chart<'a>(element: &Element<'a>, runs: &RunCache) -> Result<Chart<'a>> {
     Ok(Chart { series, x: axis("x-label", "x-format"), y: axis("y-label", "y-format") })
 }
 
-/// A number, or a length of time in seconds.
+/// Parses a number, or a duration that is converted to seconds.
 fn parse_number(text: &str) -> Result<f64> {
     text.parse()
         .or_else(|_| parse_time(text).map(|at| at.as_secs_f64()))
         .with_context(|| format!("{text:?} is no number"))
 }
 
-/// One run for each value, with the settings of `line`.
-fn measure_points(element: &Element<'_>, line: &str, places: &[f64], runs: &RunCache) -> Result<Vec<(f64, f64)>> {
+/// Returns one point per value by running the scenario with that value and the overrides in `line`.
+fn measure_points(element: &Element<'_>, line: &str, x_values: &[f64], runs: &RunCache) -> Result<Vec<(f64, f64)>> {
     let values: Vec<_> = split_list(element.get("values")).collect();
-    ensure!(values.len() == places.len() && values.len() <= VALUES_MAX, "up to {VALUES_MAX} values, each with its x");
+    ensure!(values.len() == x_values.len() && values.len() <= VALUES_MAX, "up to {VALUES_MAX} values, each with its x");
     let point = |(value, x): (&str, &f64)| {
         let overrides = [parse_overrides(element.get("set"))?, parse_overrides(line)?].concat();
         let mut run = RunSpec { scenario: element.get("scenario").to_owned(), overrides, at: None };
@@ -83,18 +83,18 @@ fn measure_points(element: &Element<'_>, line: &str, places: &[f64], runs: &RunC
         }
         Ok((*x, runs.metric(&run, element.get("y"))?))
     };
-    values.into_iter().zip(places).map(point).collect()
+    values.into_iter().zip(x_values).map(point).collect()
 }
 
-/// Points of a formula in `x`, where it is finite.
+/// Samples a formula in `x` between `from` and `to`, skipping non-finite results.
 fn sample_formula(formula: &str, from: f64, to: f64) -> Result<Vec<(f64, f64)>> {
-    let wrong = |error| anyhow!("{formula:?}: {error}");
-    let parsed = exmex::parse::<f64>(formula).map_err(wrong)?;
+    let formula_error = |error| anyhow!("{formula:?}: {error}");
+    let parsed = exmex::parse::<f64>(formula).map_err(formula_error)?;
     ensure!(parsed.var_names().iter().all(|name| name == "x"), "{formula:?} has another variable than x");
     let mut points = Vec::new();
-    for piece in 0..=PIECES {
-        let x = from + (to - from) * f64::from(piece) / f64::from(PIECES);
-        points.push((x, parsed.eval_relaxed(&[x]).map_err(wrong)?));
+    for segment in 0..=PIECES {
+        let x = from + (to - from) * f64::from(segment) / f64::from(PIECES);
+        points.push((x, parsed.eval_relaxed(&[x]).map_err(formula_error)?));
     }
     points.retain(|(_, y)| y.is_finite());
     Ok(points)
@@ -106,7 +106,7 @@ mod tests {
     use crate::learn::element::replace;
     use crate::learn::lessons_folder;
 
-    /// The first and the last point of each series.
+    /// Formats the first and last point of each series.
     fn ends(attributes: &str) -> Result<String> {
         let runs = RunCache::new(lessons_folder().join("scenarios"));
         replace(&format!("<{ELEMENT} {attributes}></{ELEMENT}>"), ELEMENT, |element| {
@@ -119,8 +119,8 @@ mod tests {
     fn dots_come_from_runs_and_lines_from_formulas() {
         let both = r#"scenario="convoy-fcfs" knob="policies.queue" values="fcfs | sjf" x="1 | 2" y="all.wait.mean" formula="x^2" names="a | b""#;
         assert_eq!(ends(both).unwrap(), "(1.0, 17.0)(2.0, 3.0)(1.0, 1.0)(2.0, 4.0)");
-        let moments = r#"scenario="convoy-fcfs" knob="@" values="10s | 31s" y="tally.waiting""#;
-        assert_eq!(ends(moments).unwrap(), "(10.0, 2.0)(31.0, 0.0)");
+        let over_time = r#"scenario="convoy-fcfs" knob="@" values="10s | 31s" y="tally.waiting""#;
+        assert_eq!(ends(over_time).unwrap(), "(10.0, 2.0)(31.0, 0.0)");
         assert!(ends(r#"formula="y" range="0 | 1""#).is_err());
         assert!(ends(r#"formula="x""#).is_err());
     }

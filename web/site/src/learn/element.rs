@@ -1,10 +1,10 @@
-//! Elements and fenced blocks that chapters write for the generator, found in Markdown.
+//! Finds and replaces the custom elements and fenced blocks in a chapter's Markdown.
 
 pub use switchyard_diagram::escaped;
 
 use anyhow::{Context as _, Result, bail};
 
-/// An element with its attributes and what stands inside.
+/// A parsed element with its attributes and content.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Element<'a> {
     attributes: Vec<(&'a str, &'a str)>,
@@ -13,33 +13,33 @@ pub struct Element<'a> {
 }
 
 impl<'a> Element<'a> {
-    /// An attribute's value; empty when it is not there.
+    /// Returns an attribute's value, or an empty string if it is absent.
     pub fn get(&self, name: &str) -> &'a str {
         self.attributes.iter().find(|(key, _)| *key == name).map_or("", |(_, value)| value)
     }
 
-    /// All attributes, with their values.
+    /// Returns all attributes as name and value pairs.
     pub fn attributes(&self) -> impl Iterator<Item = (&'a str, &'a str)> + '_ {
         self.attributes.iter().copied()
     }
 
-    /// Refuses an attribute that is not in `known`.
+    /// Checks that the element has only `allowed` attributes.
     ///
     /// # Errors
-    /// The first of them.
-    pub fn check_attributes(&self, known: &[&str]) -> Result<()> {
-        match self.attributes().find(|(name, _)| !known.contains(name)) {
-            Some((name, _)) => bail!("there is no attribute {name:?}: expected one of {}", known.join(", ")),
+    /// Returns an error naming the first unknown attribute.
+    pub fn check_attributes(&self, allowed: &[&str]) -> Result<()> {
+        match self.attributes().find(|(name, _)| !allowed.contains(name)) {
+            Some((name, _)) => bail!("there is no attribute {name:?}: expected one of {}", allowed.join(", ")),
             None => Ok(()),
         }
     }
 }
 
-/// `text` with each element of this name replaced by what `write` makes of it.
+/// Returns `text` with each `name` element replaced by the output of `render`.
 ///
 /// # Errors
-/// An element without its end, or the first that cannot be written.
-pub fn replace(text: &str, name: &str, mut write: impl FnMut(&Element<'_>) -> Result<String>) -> Result<String> {
+/// Returns an error if an element is unclosed or malformed, or if `render` fails.
+pub fn replace(text: &str, name: &str, mut render: impl FnMut(&Element<'_>) -> Result<String>) -> Result<String> {
     let opening = format!("<{name} ");
     let closing = format!("</{name}>");
     let mut out = String::with_capacity(text.len());
@@ -48,32 +48,32 @@ pub fn replace(text: &str, name: &str, mut write: impl FnMut(&Element<'_>) -> Re
         let (inside, after) = after.split_once(&closing).with_context(|| format!("{opening} without {closing}"))?;
         out.push_str(before);
         let element = parse_element(inside).with_context(|| format!("<{name} {inside}"))?;
-        out.push_str(&write(&element).with_context(|| format!("<{name} {inside}"))?);
+        out.push_str(&render(&element).with_context(|| format!("<{name} {inside}"))?);
         rest = after;
     }
     out.push_str(rest);
     Ok(out)
 }
 
-/// `text` with each block fenced as this kind replaced by what `write` makes of its lines.
+/// Returns `text` with each fenced block of type `kind` replaced by the output of `render`.
 ///
 /// # Errors
-/// A block without its end, or the first that cannot be written.
-pub fn replace_blocks(text: &str, kind: &str, mut write: impl FnMut(&str) -> Result<String>) -> Result<String> {
+/// Returns an error if a block is unclosed or `render` fails.
+pub fn replace_blocks(text: &str, kind: &str, mut render: impl FnMut(&str) -> Result<String>) -> Result<String> {
     let opening = format!("```{kind}\n");
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some((before, after)) = rest.split_once(&opening) {
         let (block, after) = after.split_once("\n```").with_context(|| format!("{opening} without its end"))?;
         out.push_str(before);
-        out.push_str(&write(block).with_context(|| format!("the {kind}"))?);
+        out.push_str(&render(block).with_context(|| format!("the {kind}"))?);
         rest = after;
     }
     out.push_str(rest);
     Ok(out)
 }
 
-/// Attributes up to `>`, and what follows. Values have no escapes: chapters are trusted input.
+/// Parses the attributes up to `>` and the content after it. Values have no escapes, since chapters are trusted input.
 fn parse_element(text: &str) -> Result<Element<'_>> {
     let mut attributes = Vec::new();
     let mut rest = text.trim_start();

@@ -1,5 +1,4 @@
-//! Exercises in chapters: the task and the goals of an exercise's file, in place of the figure in which it is solved until
-//! that is started.
+//! Exercises in chapters. The task and goals from the exercise's file are shown until the reader starts the interactive figure.
 
 use super::element::escaped;
 use super::lessons_folder;
@@ -11,15 +10,15 @@ use switchyard::exercise::Assignment;
 use switchyard::scenario::{Step, from_text};
 use switchyard_picture::text::Lang;
 
-/// An exercise as chapters write it.
+/// The contents of an `exercise` block in a chapter.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ExerciseSpec {
-    /// The name of its file in `learn/exercises`.
+    /// The name of the exercise's file in `learn/exercises`.
     pub exercise: String,
 }
 
-/// The exercise in a lesson's file, which the program need not have been compiled with.
+/// Loads an exercise from its file, so that it need not be compiled into the program.
 fn assignment(key: &str) -> Result<Assignment> {
     let text =
         fs::read_to_string(lessons_folder().join(format!("exercises/{key}.yaml"))).context("there is no file")?;
@@ -29,7 +28,7 @@ fn assignment(key: &str) -> Result<Assignment> {
 /// Replays the exercise of a lesson with its scripted solution, and with no input.
 ///
 /// # Errors
-/// The solution is none, or doing nothing is one.
+/// Returns an error if the exercise is incomplete, its solution does not solve it, or doing nothing does.
 pub fn check(key: &str) -> Result<()> {
     if super::history::puzzle::is_puzzle(key) {
         return super::history::puzzle::check(key);
@@ -37,15 +36,15 @@ pub fn check(key: &str) -> Result<()> {
     let assignment = assignment(key)?;
     let file = assignment.file();
     let exercise = assignment.exercise();
-    let mut words = [&file.title, &file.task].into_iter().chain(&file.hints).chain(file.goals().map(|goal| &goal.say));
+    let mut texts = [&file.title, &file.task].into_iter().chain(&file.hints).chain(file.goals().map(|goal| &goal.say));
     ensure!(
-        words.all(|words| words.say("en") != words.say("zh")) && !file.hints.is_empty(),
+        texts.all(|text| text.say("en") != text.say("zh")) && !file.hints.is_empty(),
         "expected a title, a task, a hint and goals in both languages"
     );
     let solution = crate::static_folder().join(format!("../tests/solutions/{key}.yaml"));
     let inputs: Vec<Step> =
         from_text(&fs::read_to_string(solution).context("no solution")?).map_err(|error| anyhow::anyhow!("{error}"))?;
-    let grade = |inputs| exercise.grade(inputs).map_err(|foul| anyhow::anyhow!("{foul}"));
+    let grade = |inputs| exercise.grade(inputs).map_err(|violation| anyhow::anyhow!("{violation}"));
     let solved = grade(&inputs)?;
     ensure!(solved.is_solved(exercise), "its solution does not solve it: {solved:?}");
     ensure!(!grade(&[])?.is_solved(exercise), "doing nothing solves it");
@@ -53,18 +52,18 @@ pub fn check(key: &str) -> Result<()> {
 }
 
 impl ExerciseSpec {
-    /// Reads a block.
+    /// Parses an `exercise` block.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// Returns an error if the block is malformed.
     pub fn parse(block: &str) -> Result<Self> {
         from_text(block).map_err(|error| anyhow::anyhow!("{error}"))
     }
 
-    /// The exercise as HTML.
+    /// Renders the exercise as HTML.
     ///
     /// # Errors
-    /// There is no such exercise.
+    /// Returns an error if the exercise cannot be loaded.
     pub fn html(&self, lang: Lang) -> Result<String> {
         let key = &self.exercise;
         let tag = lang.tag();
@@ -76,7 +75,7 @@ impl ExerciseSpec {
     }
 }
 
-/// The box of an exercise: its figure, which shows `task` until it is started, the link to `page`, and the place of the code.
+/// Returns an exercise's HTML section: a figure that shows `task` until started, a link to `page`, and a slot for the completion code.
 pub(super) fn exercise_box(key: &str, views: &str, task: &str, page: &str, lang: Lang) -> String {
     format!(
         "<section class=\"exercise\" id=\"exercise\" data-exercise=\"{key}\"><p class=\"kind\">{}</p>\

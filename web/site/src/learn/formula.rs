@@ -1,13 +1,13 @@
-//! Formulas: LaTeX between dollars as MathML, which browsers set and screen readers speak without a script.
+//! Converts LaTeX between dollar signs to MathML, which browsers and screen readers support without JavaScript.
 
 use anyhow::{Context as _, Result, anyhow};
 use math_core::{LatexToMathML, MathCoreConfig, MathDisplay};
 use mdbook_driver::book::Book;
 
-/// The chapters with their formulas set.
+/// Converts the formulas in all chapters to MathML.
 ///
 /// # Errors
-/// The first formula that is wrong, with its chapter.
+/// Returns an error, naming the chapter, if a formula is invalid.
 pub fn typeset_book(mut book: Book) -> Result<Book> {
     let mut outcome = Ok(());
     book.for_each_chapter_mut(|chapter| match typeset(&chapter.content) {
@@ -17,29 +17,29 @@ pub fn typeset_book(mut book: Book) -> Result<Book> {
     outcome.map(|()| book)
 }
 
-/// Markdown with its formulas as MathML.
+/// Returns `markdown` with its formulas converted to MathML.
 ///
 /// # Errors
-/// The first formula that is wrong.
+/// Returns an error for the first invalid formula.
 pub fn typeset(markdown: &str) -> Result<String> {
     let converter = LatexToMathML::new(MathCoreConfig::default()).map_err(|error| anyhow!("{error:?}"))?;
     replace(markdown, |latex, display| {
-        let made = converter.convert_with_local_state(latex, display).map_err(|error| anyhow!("${latex}$: {error}"))?;
-        let mathml = escape_mathml(&made.mathml);
+        let converted = converter.convert_with_local_state(latex, display).map_err(|error| anyhow!("${latex}$: {error}"))?;
+        let mathml = escape_mathml(&converted.mathml);
         Ok(match display {
             // A word joiner keeps punctuation on the formula's line.
             MathDisplay::Inline => mathml + "\u{2060}",
-            // A long formula scrolls, with keys too.
+            // A long formula scrolls, so it must be focusable.
             MathDisplay::Block => format!("<div class=\"formula\" tabindex=\"0\">{mathml}</div>"),
         })
     })
 }
 
-/// Markdown with each formula outside of code replaced by what `write` makes of it.
+/// Returns `markdown` with each formula outside code replaced by the output of `render`.
 ///
 /// # Errors
-/// A formula without its end, or the first that cannot be written.
-pub fn replace(markdown: &str, mut write: impl FnMut(&str, MathDisplay) -> Result<String>) -> Result<String> {
+/// Returns an error if a delimiter is unclosed or `render` fails.
+pub fn replace(markdown: &str, mut render: impl FnMut(&str, MathDisplay) -> Result<String>) -> Result<String> {
     let mut out = String::new();
     let mut rest = markdown;
     while let Some(start) = rest.find(['$', '`', '\\']) {
@@ -56,8 +56,8 @@ pub fn replace(markdown: &str, mut write: impl FnMut(&str, MathDisplay) -> Resul
         let (inside, after) =
             after.split_once(fence).with_context(|| format!("{fence} without its end: {after:.40}"))?;
         out += &match fence {
-            "$" => write(inside, MathDisplay::Inline)?,
-            "$$" => write(inside, MathDisplay::Block)?,
+            "$" => render(inside, MathDisplay::Inline)?,
+            "$$" => render(inside, MathDisplay::Block)?,
             _ => [fence, inside, fence].concat(),
         };
         rest = after;
@@ -65,8 +65,7 @@ pub fn replace(markdown: &str, mut write: impl FnMut(&str, MathDisplay) -> Resul
     Ok(out + rest)
 }
 
-/// MathML that Markdown leaves as it is, and that the pages' policy allows: an inline style becomes an attribute, of which
-/// the style sheet reads the alignment.
+/// Escapes the characters that Markdown would interpret. Also renames `style`, which the content security policy forbids, to `data-style`, from which the style sheet reads the alignment.
 fn escape_mathml(mathml: &str) -> String {
     let escape = |c: char| match c {
         '*' | '_' | '[' | ']' | '\\' | '|' | '`' | '~' | '{' | '}' => format!("&#{};", u32::from(c)),

@@ -1,16 +1,16 @@
-//! The figures' signs, small enough to stand in a sentence: `{{glyph leader}}`.
+//! Inline versions of the figures' symbols for use in prose, written as `{{glyph leader}}`.
 //!
-//! The shapes are those of the stage and its legend; colours come from the same tokens, by the classes in `book.css`.
+//! The shapes match the simulator's stage and its legend. The classes in `book.css` give them the same colour variables.
 
 use anyhow::{Result, bail};
 
 /// A crown, in a box of 80 by 80 as on the stage.
 const CROWN: &str = "<path class=\"g-node\" d=\"M8 66l6-40 16 16 10-26 10 26 16-16 6 40z\"/>";
 
-/// The sign with this name, as an inline picture that is not read aloud: the word stands beside it.
+/// Returns the symbol `name` as inline SVG. It is hidden from screen readers, because the adjacent text names it.
 ///
 /// # Errors
-/// There is no such sign.
+/// Returns an error if there is no such symbol.
 pub fn svg(name: &str) -> Result<String> {
     let shapes = match name {
         "task" => "<rect class=\"g-task\" x=\"14\" y=\"14\" width=\"52\" height=\"52\" rx=\"12\"/>",

@@ -2,7 +2,7 @@
 //!
 //! `<history-figure history="stale" consistency="linearizable | sequential" holds="no | yes" label="Model" names="a | b">
 //! Caption.</history-figure>` draws a case once for each name, or once where there are none. `history`, `values`, `consistency`
-//! and `holds` have one value for all names, or one for each. `holds` lists the facts that the prose counts on: a case that lacks
+//! and `holds` have one value for all names, or one for each. `holds` lists the claims that the prose relies on: a case that violates
 //! one stops the build. `view="messages"` draws the messages of a store, and with `steps="yes"` the
 //! page's script steps through the picture.
 
@@ -23,15 +23,15 @@ use switchyard_picture::text::Lang;
 pub const ELEMENT: &str = "history-figure";
 const ATTRIBUTES: [&str; 8] = ["history", "values", "consistency", "holds", "view", "steps", "label", "names"];
 
-/// The figure as HTML; `place` keeps its knob apart from those of other figures.
+/// Renders the figure as HTML. `figure_id` distinguishes its radio buttons from those of other figures.
 ///
 /// # Errors
-/// What is wrong with it, or a fact in `holds` that is none.
-pub fn html(element: &Element<'_>, place: &str, lang: Lang) -> Result<String> {
+/// Returns an error if an attribute is invalid or a claim in `holds` is false.
+pub fn html(element: &Element<'_>, figure_id: &str, lang: Lang) -> Result<String> {
     element.check_attributes(&ATTRIBUTES)?;
     let names: Vec<_> = split_list(element.get("names")).collect();
     ensure!(names.len() != 1 && names.len() <= VALUES_MAX, "a knob has two to {VALUES_MAX} names");
-    let choices: String = names.iter().enumerate().map(|(number, name)| knob_button(place, number, name)).collect();
+    let choices: String = names.iter().enumerate().map(|(number, name)| knob_button(figure_id, number, name)).collect();
     let steps = match element.get("steps") {
         "" => String::new(),
         _ => format!(
@@ -47,18 +47,18 @@ pub fn html(element: &Element<'_>, place: &str, lang: Lang) -> Result<String> {
         let [history, values, consistency, view] = ["history", "values", "consistency", "view"].map(value);
         let case = Case::open(Source { history, values, consistency, view })?;
         case.ensure_claims(value("holds")).with_context(|| format!("{history} {values}"))?;
-        // The laboratory's own figure would take the place of the picture that is stepped through.
+        // A figure with steps stays static, because the interactive one would replace the picture being stepped through.
         stills += &format!("<div class=\"variant v{number}\"{steps}>{}</div>", variant(&case, steps.is_empty(), lang));
     }
     Ok(figure_frame(element, &choices, &stills, lang))
 }
 
-fn variant(case: &Case, may_wake: bool, lang: Lang) -> String {
+fn variant(case: &Case, is_interactive: bool, lang: Lang) -> String {
     let still = case.verdict(lang) + &case.stills(lang) + &case.reasons(lang) + &case.transcript(lang);
     let Some(link) = &case.link else { return still };
     let view = case.view_key();
     let consistency = escaped(&case.consistency);
-    let still = if may_wake {
+    let still = if is_interactive {
         format!(
             "<switchyard-figure scenario=\"{link}\" views=\"{view}\" consistency=\"{consistency}\" language=\"{}\">{still}\
              </switchyard-figure>",

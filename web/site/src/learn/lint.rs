@@ -1,4 +1,4 @@
-//! What every lesson has, in both languages: `switchyard-site lesson KEY` and the tests list what one lacks.
+//! Checks that a lesson has the required structure in both languages. Used by `switchyard-site lesson KEY` and the tests.
 
 use super::chapter::FIGURES;
 use super::element::{replace, replace_blocks};
@@ -11,17 +11,19 @@ use std::collections::BTreeSet;
 use std::fs;
 use switchyard_picture::text::Lang;
 
-/// What stands for a figure, a question or an exercise in the outline of a lesson.
+/// The placeholder for a figure, question or exercise in a lesson's outline.
 const PICTURE: &str = "\u{e002}";
-/// The attributes of figures that are words, and so differ between languages.
+/// The figure attributes that hold prose and so differ between languages.
 const TRANSLATED: [&str; 6] = ["says", "names", "label", "labels", "x-label", "y-label"];
-/// The greatest whole number that may stand in prose without a marker.
+/// The largest integer allowed in prose without a `{{...}}` marker.
 const COUNT_MAX: u32 = 20;
-/// After a number these make it a quantity.
+/// The number by which China's graduate entrance exam in computer science is known. It needs no marker.
+const EXAM_NUMBER: u32 = 408;
+/// Unit suffixes that make a number a quantity, which always needs a marker.
 const UNITS: [&str; 14] =
     ["s", "ms", "min", "second", "seconds", "milliseconds", "minutes", "times", "%", "×", "秒", "毫秒", "分钟", "倍"];
 
-/// The headings of the summary, the chapters of other courses and the sources.
+/// Returns the headings of the summary, the related chapters of other courses, and the sources.
 fn headings(lang: Lang) -> [&'static str; 3] {
     match lang {
         Lang::En => ["Summary", "Goes with", "Sources"],
@@ -29,85 +31,85 @@ fn headings(lang: Lang) -> [&'static str; 3] {
     }
 }
 
-/// The Markdown of a lesson.
+/// Reads the Markdown of a lesson.
 ///
 /// # Errors
-/// There is none.
+/// Returns an error if the file cannot be read.
 pub fn markdown(folder: &str, key: &str) -> Result<String> {
     fs::read_to_string(lessons_folder().join(folder).join(format!("{key}.md")))
         .with_context(|| format!("{folder}/{key}.md"))
 }
 
-/// What a lesson lacks, a line for each fault. Nothing is run.
+/// Returns one message per problem in the lesson `key`. Runs no scenarios.
 ///
 /// # Errors
-/// It cannot be read.
+/// Returns an error if the lesson cannot be read or parsed.
 pub fn problems(key: &str) -> Result<Vec<String>> {
-    let mut faults = Vec::new();
+    let mut messages = Vec::new();
     let mut shared = Vec::new();
     for (lang, folder) in LANGUAGES {
         let text = markdown(folder, key)?;
         let parts = Parts::of(&text).with_context(|| format!("{folder}/{key}.md"))?;
-        faults.extend(parts.problems(key, &text, lang).into_iter().map(|fault| format!("{folder}/{key}.md: {fault}")));
+        messages.extend(parts.problems(key, &text, lang).into_iter().map(|message| format!("{folder}/{key}.md: {message}")));
         shared.push(parts.shared);
     }
-    for (one, other, (_, folder)) in [(&shared[0], &shared[1], LANGUAGES[0]), (&shared[1], &shared[0], LANGUAGES[1])] {
-        let alone = one.iter().filter(|part| !other.contains(part));
-        faults.extend(alone.map(|part| format!("{folder}/{key}.md: the other language lacks {part}")));
+    for (parts, other_parts, (_, folder)) in [(&shared[0], &shared[1], LANGUAGES[0]), (&shared[1], &shared[0], LANGUAGES[1])] {
+        let unmatched = parts.iter().filter(|part| !other_parts.contains(part));
+        messages.extend(unmatched.map(|part| format!("{folder}/{key}.md: the other language lacks {part}")));
     }
-    Ok(faults)
+    Ok(messages)
 }
 
-/// What a lesson is made of.
+/// The parsed structure of a lesson.
 struct Parts {
-    /// Figures, questions and markers, as far as both languages have them in common.
+    /// The language-independent parts of figures, questions and markers, which both translations must share.
     shared: Vec<String>,
     figures: usize,
-    /// The figures whose knob moves a quantity or a verdict.
+    /// Number of figures with a control that changes a metric or a verdict.
     controls: usize,
-    /// The id and the number of choices of each question.
+    /// The ID and the number of choices of each question.
     questions: Vec<(String, usize)>,
     /// The text with [`PICTURE`] for each figure, and without markers, formulas and code.
     outline: String,
-    /// What figures and questions say.
+    /// The prose inside figures and questions.
     figure_text: String,
 }
 
 impl Parts {
-    fn of(text: &str) -> Result<Self> {
+    /*>>parse*/ fn of(text: &str) -> Result<Self> {
         let text = formula::replace(text, |_, _| Ok("<math>".to_owned()))?;
         let measured =
-            marker::find_all(&text).into_iter().filter(|it| !it.starts_with("ink ") && !it.starts_with("glyph "));
+            marker::find_all(&text).into_iter().filter(|marker| !marker.starts_with("ink ") && !marker.starts_with("glyph "));
         let mut shared: Vec<_> = measured.map(|marker| format!("{{{{{marker}}}}}")).collect();
         let mut figures = 0;
         let mut controls = 0;
         let mut questions = Vec::new();
         let mut figure_text = String::new();
         let mut text = replace_blocks(&marker::strip(&text), "question", |block| {
-            let Question { id, scenario, set, at, views, ask, choices, least, most, because } = Question::parse(block)?;
-            let decided: Vec<_> = choices.iter().map(|choice| [&choice.when, &choice.set]).collect();
-            shared.push(format!("the question {:?} {decided:?}", [&id, &scenario, &set, &at, &views, &least, &most]));
+            let Question { id, scenario, set, at: paragraph, views, ask: prompt, choices, least: minimised, most: maximised, because: explanation } = Question::parse(block)?;
+            let criteria: Vec<_> = choices.iter().map(|choice| [&choice.when, &choice.set]).collect();
+            shared.push(format!("the question {:?} {criteria:?}", [&id, &scenario, &set, &paragraph, &views, &minimised, &maximised]));
             questions.push((id, choices.len()));
-            figure_text += &format!("{ask}\n{because}\n");
+            figure_text += &format!("{prompt}\n{explanation}\n");
             Ok(PICTURE.to_owned())
         })?;
         text = replace_blocks(&text, prediction::BLOCK, |block| {
-            let Prediction { id, history, before, values, ask, choices, because, .. } = Prediction::parse(block)?;
-            let decided: Vec<_> = choices.iter().map(|choice| [&choice.when, &choice.values]).collect();
-            shared.push(format!("the prediction {id} {history} {before:?} {values} {decided:?}"));
+            let Prediction { id, history, before, values, ask: prompt, choices, because: explanation, .. } = Prediction::parse(block)?;
+            let criteria: Vec<_> = choices.iter().map(|choice| [&choice.when, &choice.values]).collect();
+            shared.push(format!("the prediction {id} {history} {before:?} {values} {criteria:?}"));
             questions.push((id, choices.len()));
-            figure_text += &format!("{ask}\n{because}\n");
+            figure_text += &format!("{prompt}\n{explanation}\n");
             Ok(PICTURE.to_owned())
         })?;
         text = replace_blocks(&text, "exercise", |_| Ok(PICTURE.to_owned()))?;
         text = replace_blocks(&text, "text", |_| Ok("<pre>".to_owned()))?;
         for (name, _) in FIGURES {
             text = replace(&text, name, |element| {
-                let same: Vec<_> = element.attributes().filter(|(name, _)| !TRANSLATED.contains(name)).collect();
-                shared.push(format!("<{name} {same:?}>"));
+                let untranslated: Vec<_> = element.attributes().filter(|(name, _)| !TRANSLATED.contains(name)).collect();
+                shared.push(format!("<{name} {untranslated:?}>"));
                 figures += 1;
-                let has = |names: [&str; 2]| names.iter().all(|name| !element.get(name).is_empty());
-                controls += usize::from(has(["knob", "show"]) || has(["history", "names"]));
+                let has_attributes = |names: [&str; 2]| names.iter().all(|name| !element.get(name).is_empty());
+                controls += usize::from(has_attributes(["knob", "show"]) || has_attributes(["history", "names"]));
                 figure_text += &format!("{}\n{}\n", element.inner, element.get("says"));
                 Ok(PICTURE.to_owned())
             })?;
@@ -116,20 +118,20 @@ impl Parts {
     }
 
     fn problems(&self, key: &str, text: &str, lang: Lang) -> Vec<String> {
-        let [summary, courses, cited] = headings(lang).map(|title| section(&self.outline, title));
+        let [summary, courses, sources] = headings(lang).map(|title| section(&self.outline, title));
         let items = |section: &str| section.lines().filter(|line| line.starts_with("- ")).count();
-        let prose = [courses, cited].iter().fold(self.outline.clone(), |text, free| text.replacen(free, "", 1))
+        let prose = [courses, sources].iter().fold(self.outline.clone(), |text, exempt| text.replacen(exempt, "", 1))
             + &self.figure_text;
-        let (length, lengths) = match lang {
+        let (length, allowed_length) = match lang {
             Lang::En => (prose.split_whitespace().count(), 600..=1_700),
             Lang::Zh => (prose.chars().filter(|c| ('\u{4e00}'..='\u{9fff}').contains(c)).count(), 1_000..=3_400),
         };
         let opening = text.split("\n\n").nth(2).and_then(|block| block.split_once("-figure "));
-        let moves = opening.is_some_and(|(name, rest)| name != "<switchyard" || rest.contains("from=\""));
+        let opens_with_animation = opening.is_some_and(|(name, rest)| name != "<switchyard" || rest.contains("from=\""));
         let ids: BTreeSet<_> = self.questions.iter().map(|(id, _)| id.as_str()).collect();
         let rules = [
             (text.starts_with("# "), "a title"),
-            (moves, "a figure that moves, directly after the lead"),
+            (opens_with_animation, "a figure that moves, directly after the lead"),
             ((4..=7).contains(&self.figures), "4 to 7 figures"),
             (self.controls > 0, "a figure with a knob that shows what it changes"),
             (!self.questions.is_empty(), "a question"),
@@ -138,29 +140,29 @@ impl Parts {
             (text.contains(&format!("```exercise\nexercise: {key}\n")), "the exercise of its own name"),
             (items(summary) == 3, "a summary of 3 lines"),
             (items(courses) >= 1, "the chapters that it goes with"),
-            (items(cited) >= 2 && cited.contains("](https://"), "2 sources, one with a link"),
+            (items(sources) >= 2 && sources.contains("](https://"), "2 sources, one with a link"),
             (text.contains("<aside class=\"fidelity\">"), "what is simplified"),
-            (lengths.contains(&length), &format!("a length in {lengths:?}, not {length}")),
+            (allowed_length.contains(&length), &format!("a length in {allowed_length:?}, not {length}")),
         ];
-        let lacks = rules.into_iter().filter(|(holds, _)| !holds).map(|(_, rule)| format!("expected {rule}"));
-        let loose =
+        let violations = rules.into_iter().filter(|(holds, _)| !holds).map(|(_, rule)| format!("expected {rule}"));
+        let unmarked =
             prose.lines().filter_map(|line| Some(format!("{} needs a marker: {line:.60}", unmarked_number(line)?)));
-        let taught = self.outline.split(&format!("\n## {}\n", headings(lang)[0])).next().unwrap_or_default();
-        lacks
-            .chain(loose)
-            .chain(third_paragraphs(taught).map(|at| format!("a third paragraph without a figure: {at:.60}")))
+        let body = self.outline.split(&format!("\n## {}\n", headings(lang)[0])).next().unwrap_or_default();
+        violations
+            .chain(unmarked)
+            .chain(third_paragraphs(body).map(|paragraph| format!("a third paragraph without a figure: {paragraph:.60}")))
             .collect()
     }
 }
 
-/// The text under the heading `title`, up to the next heading or box.
+/// Returns the text under the heading `title`, up to the next heading or `<aside>`.
 fn section<'a>(text: &'a str, title: &str) -> &'a str {
     let rest = text.split_once(&format!("\n## {title}\n")).map_or("", |(_, rest)| rest);
     let ends = ["\n## ", "\n<aside"].iter().filter_map(|end| rest.find(end)).min();
     &rest[..ends.unwrap_or(rest.len())]
 }
 
-/// The paragraphs that follow two others with no figure between.
+/// Returns the third paragraph of each stretch of text that has no figure.
 fn third_paragraphs(outline: &str) -> impl Iterator<Item = &str> {
     let is_paragraph = |block: &&str| {
         let is_other = ["#", "- ", "1. ", "|", "<pre>", "```"].iter().any(|start| block.starts_with(start));
@@ -169,8 +171,7 @@ fn third_paragraphs(outline: &str) -> impl Iterator<Item = &str> {
     outline.split(PICTURE).filter_map(move |between| between.split("\n\n").map(str::trim).filter(is_paragraph).nth(2))
 }
 
-/// The first number in a line that needs a marker: any but a small count, the exam 408, and what is part of a name, of code, of
-/// a tag or of an address.
+/// Returns the first number in `line` that needs a marker. Small counts, the exam number 408, and digits in names, code, tags or URLs are exempt.
 pub fn unmarked_number(line: &str) -> Option<String> {
     let mut line: String = line.split('`').step_by(2).collect();
     for (open, close) in [("<", '>'), ("](", ')')] {
@@ -185,12 +186,12 @@ pub fn unmarked_number(line: &str) -> Option<String> {
         let digits = rest[start..].split(|c: char| !c.is_ascii_digit() && c != '.').next().unwrap_or_default();
         let number = digits.trim_end_matches('.');
         rest = &rest[start + number.len()..];
-        let follows = |unit: &&str| {
+        let is_followed_by = |unit: &&str| {
             let after = rest.trim_start().strip_prefix(*unit);
             after.is_some_and(|after| !unit.is_ascii() || !after.starts_with(|c: char| c.is_ascii_alphanumeric()))
         };
-        let is_count = number.parse().is_ok_and(|count: u32| count <= COUNT_MAX || count == 408);
-        if !is_name && (!is_count || UNITS.iter().any(follows)) {
+        let is_count = number.parse().is_ok_and(|count: u32| count <= COUNT_MAX || count == EXAM_NUMBER);
+        if !is_name && (!is_count || UNITS.iter().any(is_followed_by)) {
             return Some(number.to_owned());
         }
     }
@@ -218,12 +219,12 @@ mod tests {
     }
 
     #[test]
-    fn a_lesson_is_told_what_it_lacks() {
+    fn problems_lists_the_missing_parts_of_a_lesson() {
         let text = "# T\n\nOne.\n\nTwo take 3 s.\n\n- a list\n\nThree.\n\n## Summary\n\n- a\n- b\n- c\n";
-        let faults = Parts::of(text).unwrap().problems("t", text, Lang::En).join("\n");
+        let messages = Parts::of(text).unwrap().problems("t", text, Lang::En).join("\n");
         for expected in ["a figure that moves", "4 to 7 figures", "a question", "3 needs a marker", "figure: Three."] {
-            assert!(faults.contains(expected), "{expected}: {faults}");
+            assert!(messages.contains(expected), "{expected}: {messages}");
         }
-        assert!(!faults.contains("summary"), "{faults}");
+        assert!(!messages.contains("summary"), "{messages}");
     }
 }

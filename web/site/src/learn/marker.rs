@@ -1,26 +1,25 @@
-//! Numbers in prose, and what has to hold of them.
+//! Expands `{{...}}` markers, which insert computed numbers into prose and assert claims about them. `FIGURE` below is the name of a metric.
 //!
 //! | Marker | Becomes |
 //! | --- | --- |
-//! | `{{RUN: FIGURE FORMAT}}` | what the run comes to |
+//! | `{{RUN: FIGURE FORMAT}}` | the metric's value in the run |
 //! | `{{RUN: FIGURE / RUN: FIGURE FORMAT}}` | a ratio |
 //! | `{{setting RUN: PATH FORMAT}}` | a value of the run's scenario |
-//! | `{{= EXPRESSION FORMAT}}` | arithmetic, with figures and settings in brackets |
+//! | `{{= EXPRESSION FORMAT}}` | arithmetic, with metrics and settings in brackets |
 //! | `{{check A < B}}` | nothing, when it holds; `~` is equality within 10 % |
-//! | `{{ink COLOUR WORDS}}`, `{{glyph NAME}}` | words in a colour of the figures; a sign of theirs |
+//! | `{{ink COLOUR WORDS}}`, `{{glyph NAME}}` | text in one of the pictures' colours; one of their symbols |
 //!
-//! A run is a scenario, replaced values in parentheses, and a moment after `@`: `queues(policies.queue=sjf)@12s`. Formats are
-//! `s` (a length of time), `%` and `.1%`, `n` (a count), `x` (how many times) and `.1` to `.3` (digits after the point).
+//! `RUN` is a scenario name, optional overrides in parentheses, and an optional time after `@`: `queues(policies.queue=sjf)@12s`. The formats are `s` (a duration), `%` and `.1%`, `n` (a count), `x` (a factor) and `.1` to `.3` (decimal places).
 
 use super::runs::{RunCache, RunSpec, parse_time};
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use switchyard_picture::numbers::{format_decimal, format_percent, format_seconds, format_trimmed};
 use switchyard_picture::text::Lang;
 
-/// `text` with every marker replaced, outside of code.
+/// Returns `text` with every marker expanded. The caller must mask any code samples first.
 ///
 /// # Errors
-/// The first marker that cannot be filled or does not hold.
+/// Returns an error if a marker cannot be evaluated or a check does not hold.
 pub fn fill(text: &str, runs: &RunCache, lang: Lang) -> Result<String> {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
@@ -34,27 +33,27 @@ pub fn fill(text: &str, runs: &RunCache, lang: Lang) -> Result<String> {
     Ok(out)
 }
 
-/// All markers in `text`, as they are written.
+/// Returns the source text of every marker in `text`.
 pub fn find_all(text: &str) -> Vec<&str> {
     text.split("{{").skip(1).filter_map(|part| Some(split_marker(part)?.0.trim())).collect()
 }
 
-/// `text` without its markers, but with the words of those that only give them a colour.
+/// Removes all markers from `text`, keeping only the words inside `ink` markers.
 pub fn strip(text: &str) -> String {
-    let kept = |part: &str| match split_marker(part) {
+    let strip_part = |part: &str| match split_marker(part) {
         Some((marker, rest)) if marker.starts_with("ink ") => {
             [marker.splitn(3, ' ').last().unwrap_or_default(), rest].concat()
         }
         Some((_, rest)) => rest.to_owned(),
         None => part.to_owned(),
     };
-    text.split("{{").map(kept).collect()
+    text.split("{{").map(strip_part).collect()
 }
 
-/// A marker and what follows its end. Values that it replaces may have braces of their own.
+/// Splits the text after `{{` into the marker and the rest. Overrides in the marker may contain balanced braces.
 fn split_marker(text: &str) -> Option<(&str, &str)> {
     let is_balanced = |marker: &str| marker.matches('{').count() == marker.matches('}').count();
-    let mut ends = text.match_indices('}').map(|(place, _)| place);
+    let mut ends = text.match_indices('}').map(|(index, _)| index);
     let end = ends.find(|end| text[*end..].starts_with("}}") && is_balanced(&text[..*end]))?;
     Some((&text[..end], &text[end + 2..]))
 }
@@ -63,8 +62,8 @@ fn expand_marker(marker: &str, runs: &RunCache, lang: Lang) -> Result<String> {
     if let Some(name) = marker.strip_prefix("glyph ") {
         return super::glyph::svg(name.trim());
     }
-    if let Some(inked) = marker.strip_prefix("ink ") {
-        return colour(inked);
+    if let Some(arguments) = marker.strip_prefix("ink ") {
+        return colour(arguments);
     }
     if let Some(claim) = marker.strip_prefix("check ") {
         check(claim, runs)?;
@@ -85,35 +84,35 @@ fn colour(marker: &str) -> Result<String> {
     Ok(format!("<span class=\"ink {colour}\">{words}</span>"))
 }
 
-/// Says when a comparison does not hold.
+/// Evaluates a comparison and returns an error if it does not hold.
 fn check(claim: &str, runs: &RunCache) -> Result<()> {
-    let signs = [" <= ", " >= ", " < ", " > ", " ~ ", " = "];
+    let operators = [" <= ", " >= ", " < ", " > ", " ~ ", " = "];
     let claim = claim.trim_start_matches("= ");
-    let sign = signs.into_iter().find(|sign| claim.contains(sign)).context("a comparison has < <= = ~ >= or >")?;
-    let (left, right) = claim.split_once(sign).context("it was found just now")?;
+    let operator = operators.into_iter().find(|operator| claim.contains(operator)).context("a comparison has < <= = ~ >= or >")?;
+    let (left, right) = claim.split_once(operator).context("it was found just now")?;
     let left = value(left, runs)?;
     let right = value(right.trim_start_matches("= "), runs)?;
-    let is_within = |share: f64| (left - right).abs() <= share * right.abs();
-    let holds = match sign.trim() {
+    let is_within = |tolerance: f64| (left - right).abs() <= tolerance * right.abs();
+    let holds = match operator.trim() {
         "<" => left < right,
         "<=" => left <= right,
         ">" => left > right,
         ">=" => left >= right,
         "~" => is_within(0.1),
-        // Arithmetic rounds.
+        // Allow for floating-point rounding.
         _ => is_within(1e-9),
     };
     ensure!(holds, "it does not hold: {left} and {right}");
     Ok(())
 }
 
-/// The value of an expression. Its terms stand in brackets, or bare between ` / ` and ` * `.
-fn value(text: &str, runs: &RunCache) -> Result<f64> {
+/// Evaluates an expression. Terms are either in brackets, or bare and joined by ` / ` and ` * `.
+/*>>evaluate*/ fn value(text: &str, runs: &RunCache) -> Result<f64> {
     let text = text.trim();
     let is_bare =
-        text.starts_with(char::is_alphabetic) && text.split('[').next().is_some_and(|it| it.contains([':', '=']));
+        text.starts_with(char::is_alphabetic) && text.split('[').next().is_some_and(|prefix| prefix.contains([':', '=']));
     let result = match text.rsplit_once(" / ").filter(|_| is_bare) {
-        Some((over, under)) => value(over, runs)? / value(under, runs)?,
+        Some((numerator, denominator)) => value(numerator, runs)? / value(denominator, runs)?,
         None if is_bare => term_value(text, runs)?,
         None => exmex::eval_str(&with_values(text, runs)?).map_err(|error| anyhow!("{text:?}: {error}"))?,
     };
@@ -121,19 +120,22 @@ fn value(text: &str, runs: &RunCache) -> Result<f64> {
     Ok(result)
 }
 
-/// The expression with each term in brackets replaced by its value. A term may have lists in brackets of its own.
+/// Replaces each bracketed term with its value. A term may itself contain bracketed lists.
 fn with_values(text: &str, runs: &RunCache) -> Result<String> {
     let mut out = String::new();
     let mut depth = 0;
     let mut start = 0;
-    for (place, c) in text.char_indices() {
+    for (index, c) in text.char_indices() {
         match (c, depth) {
             ('[', 0) => {
                 depth = 1;
-                start = place + 1;
+                start = index + 1;
             }
             ('[', _) => depth += 1,
-            (']', 1) => (depth, out) = (0, format!("{out}({})", term_value(&text[start..place], runs)?)),
+            (']', 1) => {
+    depth = 0;
+    out = format!("{out}({})", term_value(&text[start..index], runs)?);
+}
             (']', 2..) => depth -= 1,
             (_, 0) => out.push(c),
             _ => {}
@@ -143,45 +145,45 @@ fn with_values(text: &str, runs: &RunCache) -> Result<String> {
     Ok(out)
 }
 
-/// What a term stands for: a figure or a setting of a run, with a factor after `*` perhaps.
+/// Evaluates a term: a metric or setting of a run, optionally multiplied by a factor after `*`.
 fn term_value(text: &str, runs: &RunCache) -> Result<f64> {
     if let Some((term, factor)) = text.split_once(" * ") {
         return Ok(term_value(term, runs)? * value(factor, runs)?);
     }
     let setting = text.trim().strip_prefix("setting ");
     let text = setting.unwrap_or(text);
-    // What is replaced may have colons of its own.
-    let parted = match text.rsplit_once(')') {
-        Some((sets, rest)) => rest.split_once(": ").map(|(at, figure)| (format!("{sets}){at}"), figure)),
-        None => text.split_once(": ").map(|(run, figure)| (run.to_owned(), figure)),
+    // Overrides may contain colons, so split after their closing parenthesis.
+    let split = match text.rsplit_once(')') {
+        Some((overrides, rest)) => rest.split_once(": ").map(|(at, name)| (format!("{overrides}){at}"), name)),
+        None => text.split_once(": ").map(|(run, name)| (run.to_owned(), name)),
     };
-    let (run, figure) = parted.with_context(|| format!("expected RUN: FIGURE, not {text:?}"))?;
+    let (run, name) = split.with_context(|| format!("expected RUN: FIGURE, not {text:?}"))?;
     match setting {
-        Some(_) => runs.setting(&parse_run(&run)?, figure.trim()),
-        None => runs.metric(&parse_run(&run)?, figure.trim()),
+        Some(_) => runs.setting(&parse_run(&run)?, name.trim()),
+        None => runs.metric(&parse_run(&run)?, name.trim()),
     }
 }
 
-/// A run as markers write it.
+/// Parses the `RUN` part of a marker.
 ///
 /// # Errors
-/// What is wrong with it.
+/// Returns an error if the overrides or the time are malformed.
 pub fn parse_run(text: &str) -> Result<RunSpec> {
     let (text, at) = match text.rsplit_once('@').filter(|(_, at)| !at.contains(')')) {
         Some((text, at)) => (text, Some(parse_time(at)?)),
         None => (text, None),
     };
-    let (scenario, sets) = match text.split_once('(') {
-        Some((scenario, sets)) => (scenario, sets.trim().strip_suffix(')').context("( without )")?),
+    let (scenario, overrides) = match text.split_once('(') {
+        Some((scenario, overrides)) => (scenario, overrides.trim().strip_suffix(')').context("( without )")?),
         None => (text, ""),
     };
-    Ok(RunSpec { scenario: scenario.trim().to_owned(), overrides: parse_overrides(sets)?, at })
+    Ok(RunSpec { scenario: scenario.trim().to_owned(), overrides: parse_overrides(overrides)?, at })
 }
 
-/// Replaced values as they are written: `policies.queue=sjf; until=20s`.
+/// Parses overrides such as `policies.queue=sjf; until=20s`.
 ///
 /// # Errors
-/// A part without `=`.
+/// Returns an error if an override has no `=`.
 pub fn parse_overrides(text: &str) -> Result<Vec<(String, String)>> {
     let parts = text.split(';').map(str::trim).filter(|part| !part.is_empty());
     let pair = |part: &str| {
@@ -191,19 +193,19 @@ pub fn parse_overrides(text: &str) -> Result<Vec<(String, String)>> {
     parts.map(pair).collect()
 }
 
-/// A value as people read it.
+/// Formats `value` for prose, using one of the marker formats.
 ///
 /// # Errors
-/// There is no such format.
+/// Returns an error if `format` is unknown.
 pub fn format_value(value: f64, format: &str, lang: Lang) -> Result<String> {
-    let spaced = |text: String| text.replace(' ', "\u{a0}");
+    let non_breaking = |text: String| text.replace(' ', "\u{a0}");
     let per_cent = lang.pick("\u{a0}%", "%");
     Ok(match format {
         "s" if lang == Lang::Zh => {
             let units = [(" s", " 秒"), (" min", " 分"), (" ms", " 毫秒"), (" µs", " 微秒"), (" h", " 小时")];
-            spaced(units.iter().fold(format_duration(value), |text, (english, chinese)| text.replace(english, chinese)))
+            non_breaking(units.iter().fold(format_duration(value), |text, (english, chinese)| text.replace(english, chinese)))
         }
-        "s" => spaced(format_duration(value)),
+        "s" => non_breaking(format_duration(value)),
         "n" => format_decimal(value, 0),
         "%" => format_percent(value) + per_cent,
         ".1%" => format_decimal(value * 100.0, 1) + per_cent,
@@ -215,7 +217,7 @@ pub fn format_value(value: f64, format: &str, lang: Lang) -> Result<String> {
     })
 }
 
-/// A length of time. Up to 1,000 s it stays in seconds, as in the pictures, so that two can be compared at a glance.
+/// Formats a duration given in seconds. Below 1,000 s it is not converted to minutes, as in the pictures, so that values are easy to compare.
 fn format_duration(value: f64) -> String {
     if (60.0..1_000.0).contains(&value) { format!("{} s", format_decimal(value, 0)) } else { format_seconds(value) }
 }
@@ -230,7 +232,7 @@ mod tests {
     }
 
     #[test]
-    fn a_marker_becomes_what_the_run_comes_to() {
+    fn markers_expand_to_run_results() {
         let cases = [
             ("waits {{convoy-fcfs: all.wait.mean s}}.", "waits 17\u{a0}s."),
             ("{{convoy-fcfs(policies.queue=sjf): all.wait.mean s}}", "3\u{a0}s"),

@@ -1,11 +1,8 @@
-//! Questions: the run stands still at a moment, the reader predicts, and the run goes on and tells.
+//! Prediction questions: a run is paused, the reader predicts the outcome, and the run then continues to reveal it.
 //!
-//! The figure of a question is asleep; its link has the sentence that stops the run where the answer is, and a speed at which
-//! the way there can be followed. `book.js` wakes it when the reader wants to see.
+//! A question's figure starts as a static image. Its link holds a condition that stops the run at the answer, and a watchable playback speed. `book.js` activates the figure when the reader asks to see the answer.
 //!
-//! No answer is written down. Either each choice says what would be true, and the right one is the first that comes true
-//! as the run goes on from the moment; or each choice is a value of a knob, and the right one is that whose run has the
-//! least, or the most, of a figure. Why it came about is told by the causes that the trace holds.
+//! Answers are computed rather than written down. Either each choice has a condition, and the first to become true after the pause is correct; or each choice overrides a setting, and the one whose run minimises or maximises a metric is correct. The explanation is derived from the causal chain in the trace.
 
 use super::element::escaped;
 use super::figure::{PLAYGROUND, WIDE_WIDTH, live_views, stills};
@@ -32,34 +29,34 @@ use switchyard_picture::timeline::mark_of;
 use switchyard_picture::wording;
 use switchyard_picture::wording::decision::{brief_explanation, decision_reason};
 
-/// A question as chapters write it.
+/// The contents of a `question` block in a chapter.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Question {
-    /// Its name in the lesson, under which a guess is stored. A question whose choices change gets a new one.
+    /// The question's ID within the lesson, under which a guess is stored. Change it whenever the choices change.
     pub id: String,
     /// The scenario that is run.
     pub scenario: String,
-    /// What of it is replaced.
+    /// Overrides applied to the scenario.
     #[serde(default)]
     pub set: String,
-    /// The moment at which it stands still.
+    /// The simulated time at which the run is paused.
     #[serde(default)]
     pub at: String,
-    /// What of that moment is drawn: views, as figures name them.
+    /// The views to draw at that time, named as in a figure's `views` attribute.
     #[serde(default)]
     pub views: String,
-    /// What is asked.
+    /// The question text.
     pub ask: String,
-    /// What may be chosen.
+    /// The possible answers.
     pub choices: Vec<Choice>,
-    /// The figure of which the right choice has least: `FIGURE FORMAT`.
+    /// The metric that the correct choice minimises, as a name followed by a format.
     #[serde(default)]
-    pub least: String,
-    /// Or most.
+    /*>>minimised*/ pub least: String,
+    /// The metric that the correct choice maximises, as a name followed by a format.
     #[serde(default)]
-    pub most: String,
-    /// What to learn from it.
+    /*>>maximised*/ pub most: String,
+    /// The explanation shown with the answer.
     pub because: String,
 }
 
@@ -67,75 +64,75 @@ pub struct Question {
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Choice {
-    /// In words.
+    /// The answer text.
     pub say: String,
-    /// What is true when it is right.
+    /// The condition that makes this answer correct if it becomes true first.
     #[serde(default)]
     pub when: String,
-    /// What of the scenario is replaced when it is chosen.
+    /// The scenario overrides that this answer represents.
     #[serde(default)]
     pub set: String,
 }
 
-/// What the run tells.
+/// The computed answer to a question.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Solution {
-    /// The place of the right choice.
+    /// Index of the correct choice.
     pub correct_index: usize,
-    /// What supports it, as HTML.
+    /// The evidence for the answer, as HTML.
     pub reasons: String,
-    /// When it came true, in a run that goes on from the moment.
+    /// The time at which the answer's condition became true, or `None` if the question compares runs.
     pub at: Option<Time>,
 }
 
-/// How long the way to an answer takes to watch at least, in microseconds.
+/// Minimum wall-clock duration of playback from the question to its answer, in microseconds.
 const PLAYBACK_US: u64 = 6_000_000;
-/// With how many seeds a question must have the same answer.
+/// Number of seeds for which a question must have the same answer.
 const SEEDS: u64 = 5;
-/// By which share the right choice must beat the next, with each of them.
+/// Relative margin by which the correct choice must beat the runner-up for every seed.
 const MARGIN: f64 = 0.1;
-/// The most links of a chain of causes that are told.
-const LINKS_MAX: usize = 5;
-/// The most turning points that are told beside them.
-const MARKS_MAX: usize = 5;
+/// Maximum number of events listed from the causal chain.
+/*>>CAUSES_MAX*/ const LINKS_MAX: usize = 5;
+/// Maximum number of turning points listed in addition to the causes.
+/*>>TURNING_POINTS_MAX*/ const MARKS_MAX: usize = 5;
 
 impl Question {
-    /// Reads a block.
+    /// Parses a `question` block.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// Returns an error if the block is malformed.
     pub fn parse(block: &str) -> Result<Self> {
         from_text(block).map_err(|error| anyhow::anyhow!("{error}"))
     }
 
-    /// What the run says.
+    /// Determines the correct answer by running the scenario.
     ///
     /// # Errors
-    /// The run does not decide, decided before it was asked, or decides otherwise or narrowly with another seed.
+    /// Returns an error if no choice wins, a choice is already true when the question is asked, or another seed gives a different or too close result.
     pub fn solve(&self, runs: &RunCache, lang: Lang) -> Result<Solution> {
-        let measure = match (self.least.as_str(), self.most.as_str()) {
+        let objective = match (self.least.as_str(), self.most.as_str()) {
             ("", "") => None,
-            (figure, "") => Some((figure, 1.0)),
-            ("", figure) => Some((figure, -1.0)),
+            (metric, "") => Some((metric, 1.0)),
+            ("", metric) => Some((metric, -1.0)),
             _ => bail!("least or most, not both"),
         };
-        let truth = match measure {
+        let solution = match objective {
             None => self.solve_by_playing(runs, lang)?,
-            Some((figure, sign)) => self.solve_by_comparing(figure, sign, runs, lang)?,
+            Some((metric, sign)) => self.solve_by_comparing(metric, sign, runs, lang)?,
         };
-        let own = runs.config(&self.run("")?)?.scenario.seed;
-        for seed in own + 1..own + SEEDS {
-            let other = Self { set: format!("{}; seed={seed}", self.set), ..self.clone() };
-            let right = match measure {
-                None => other.first_true(runs).map(|(_, hit)| hit.sentence),
-                Some((figure, sign)) => {
-                    other.solve_by_comparing(figure, sign, runs, lang).map(|truth| truth.correct_index)
+        let base_seed = runs.config(&self.run("")?)?.scenario.seed;
+        for seed in base_seed + 1..base_seed + SEEDS {
+            let reseeded = Self { set: format!("{}; seed={seed}", self.set), ..self.clone() };
+            let answer = match objective {
+                None => reseeded.first_true(runs).map(|(_, hit)| hit.sentence),
+                Some((metric, sign)) => {
+                    reseeded.solve_by_comparing(metric, sign, runs, lang).map(|solution| solution.correct_index)
                 }
             };
-            let right = right.with_context(|| format!("with seed {seed}"))?;
-            ensure!(right == truth.correct_index, "with seed {seed} the answer is {:?}", self.choices[right].say);
+            let answer = answer.with_context(|| format!("with seed {seed}"))?;
+            ensure!(answer == solution.correct_index, "with seed {seed} the answer is {:?}", self.choices[answer].say);
         }
-        Ok(truth)
+        Ok(solution)
     }
 
     fn run(&self, choice: &str) -> Result<RunSpec> {
@@ -144,14 +141,14 @@ impl Question {
         Ok(RunSpec { scenario: self.scenario.clone(), overrides, at: None })
     }
 
-    /// The run at the moment when the first choice comes true.
+    /// Runs from the question's time until a choice becomes true. Returns the stopped session and the condition that was hit.
     fn first_true(&self, runs: &RunCache) -> Result<(Session, Hit)> {
         let config = runs.config(&self.run("")?)?;
         let claims = self.choices.iter().map(|choice| parse_predicate(&choice.when, &config.scenario));
         let claims: Vec<_> = claims.collect::<Result<_>>()?;
         let mut session = Session::from_config(config)?;
         session.seek(parse_time(&self.at)?);
-        // Whatever holds already would not be a prediction.
+        // A choice that already holds would not be a prediction.
         let holds = claims.iter().any(|claim| claim.holds(session.world(), EventCategories::default()));
         ensure!(!holds, "a choice is true at {} already", session.now());
         match session.advance_until(session.until(), u64::MAX, &mut Watch::new(claims)) {
@@ -166,23 +163,23 @@ impl Question {
         let mut player = Player::from_session(session);
         let frame = player.frame();
         let session = frame.session();
-        // The question itself tells what came before it.
+        // Omit earlier events, since the question itself describes them.
         let asked_at = parse_time(&self.at)?;
         let events = chain.links.iter().filter_map(|link| session.trace().get(link.seq));
         let causes = events.filter(|event| event.at >= asked_at && !is_bookkeeping(&event.kind)).take(LINKS_MAX);
-        // A chain follows one thread, and may pass by the event that the question is about.
+        // The causal chain follows a single path and may miss the event that the question is about.
         let since = session.trace().iter().filter(|event| event.at >= asked_at && event.seq <= hit.event);
-        let marks = since.rev().filter(|event| is_turning_point(event)).take(MARKS_MAX);
-        let told: BTreeMap<_, _> = causes.chain(marks).map(|event| (event.seq, event)).collect();
+        let turning_points = since.rev().filter(|event| is_turning_point(event)).take(MARKS_MAX);
+        let listed_events: BTreeMap<_, _> = causes.chain(turning_points).map(|event| (event.seq, event)).collect();
         let line = |event: &&Event| {
             let sentence = escaped(&wording::sentence(&frame, lang, event));
-            let is_choice = decision_reason(&event.kind).is_some_and(|why| why.among > 1);
+            let is_choice = decision_reason(&event.kind).is_some_and(|reason| reason.among > 1);
             let compared = brief_explanation(&frame, lang, event.seq).filter(|_| is_choice);
             let compared =
                 compared.map(|(_, values)| format!("<small>{}</small>", escaped(&values))).unwrap_or_default();
             format!("<li><time>{}</time> {sentence}{compared}</li>", format_time(event.at))
         };
-        let mut reasons: String = told.values().map(line).collect();
+        let mut reasons: String = listed_events.values().map(line).collect();
         if let Some(picture) = Picture::of_kind(frame.picture_kind) {
             let state = escaped(&(picture.caption)(&frame, lang).text);
             reasons += &format!("<li><time>{}</time> <b>{state}</b></li>", format_time(session.now()));
@@ -191,19 +188,19 @@ impl Question {
         Ok(Solution { correct_index: hit.sentence, reasons: format!("<ol class=\"why\">{reasons}</ol>"), at })
     }
 
-    /// The right choice has the least of the figure times `sign`.
-    fn solve_by_comparing(&self, figure: &str, sign: f64, runs: &RunCache, lang: Lang) -> Result<Solution> {
-        let (name, format) = figure.rsplit_once(' ').context("expected FIGURE FORMAT")?;
+    /// Finds the choice that minimises `metric` multiplied by `sign`.
+    fn solve_by_comparing(&self, metric: &str, sign: f64, runs: &RunCache, lang: Lang) -> Result<Solution> {
+        let (name, format) = metric.rsplit_once(' ').context("expected FIGURE FORMAT")?;
         let values = self.choices.iter().map(|choice| runs.metric(&self.run(&choice.set)?, name));
         let values: Vec<_> = values.collect::<Result<_>>()?;
         let mut ranked: Vec<_> = (0..values.len()).collect();
         ranked.sort_by(|a, b| (sign * values[*a]).total_cmp(&(sign * values[*b])));
         let [correct_index, second, ..] = ranked[..] else { bail!("expected 2 choices or more") };
         let best = values[correct_index];
-        let next = values[second];
+        let runner_up = values[second];
         ensure!(
-            (best - next).abs() > MARGIN * best.abs().max(next.abs()),
-            "{name} is {best} against {next}: too close"
+            (best - runner_up).abs() > MARGIN * best.abs().max(runner_up.abs()),
+            "{name} is {best} against {runner_up}: too close"
         );
         let row = |(choice, value): (&Choice, &f64)| {
             Ok(format!("<li>{}: {}</li>", escaped(&choice.say), format_value(*value, format, lang)?))
@@ -212,26 +209,26 @@ impl Question {
         Ok(Solution { correct_index, reasons: format!("<ul class=\"why\">{reasons}</ul>"), at: None })
     }
 
-    /// The address of the moment, from which the run goes on to the answer.
-    fn playback_address(&self, session: &Session, truth: &Solution) -> String {
-        let mut shared = RunLink::of(session);
-        if let Some(at) = truth.at {
-            let claim = &self.choices[truth.correct_index].when;
-            let sentence = if claim.len() <= STOP_MAX { claim.clone() } else { format!("time >= {at}") };
+    /// Returns a playground URL that starts at the question's time and plays until the answer.
+    fn playback_address(&self, session: &Session, solution: &Solution) -> String {
+        let mut run_link = RunLink::of(session);
+        if let Some(at) = solution.at {
+            let claim = &self.choices[solution.correct_index].when;
+            let stop_condition = if claim.len() <= STOP_MAX { claim.clone() } else { format!("time >= {at}") };
             let speed = Speed::for_playback_time(at.since(session.now()), PLAYBACK_US).min(Speed::default());
-            shared.link.view = run_until_params(&sentence, speed);
+            run_link.link.view = run_until_params(&stop_condition, speed);
         }
-        format!("{PLAYGROUND}#{}", shared.encode())
+        format!("{PLAYGROUND}#{}", run_link.encode())
     }
 
-    /// The question as HTML. `lesson` is the key of its chapter.
+    /// Renders the question as HTML. `lesson` is the key of its chapter.
     ///
     /// # Errors
-    /// As for [`Question::solve`].
+    /// Returns an error in the same cases as [`Question::solve`].
     pub fn html(&self, lesson: &str, runs: &RunCache, lang: Lang) -> Result<String> {
-        let truth = self.solve(runs, lang)?;
-        let place = format!("{lesson}-{}", self.id);
-        let choices = radios(&place, self.choices.iter().map(|choice| &*choice.say));
+        let solution = self.solve(runs, lang)?;
+        let question_id = format!("{lesson}-{}", self.id);
+        let choices = radios(&question_id, self.choices.iter().map(|choice| &*choice.say));
         let link = match self.at.as_str() {
             "" => String::new(),
             at => {
@@ -240,57 +237,57 @@ impl Question {
                 session.seek(at);
                 let stamp = format_time(at);
                 let open = UiText::Open.translate(lang);
-                let link = self.playback_address(&session, &truth);
+                let link = self.playback_address(&session, &solution);
                 let drawn = stills(&mut Player::from_session(session), at, &self.views, WIDE_WIDTH, lang)?;
                 drawn + &format!("<p class=\"open\"><time>{stamp}</time> <a href=\"{link}\">{open}</a></p>")
             }
         };
         Ok(format!(
-            "<section class=\"question\" data-place=\"{place}\" data-views=\"{}\"><p class=\"kind\">{}</p>{link}\
+            "<section class=\"question\" data-place=\"{question_id}\" data-views=\"{}\"><p class=\"kind\">{}</p>{link}\
              <fieldset><legend>{}</legend>{choices}</fieldset>\
              <details data-right=\"{}\"><summary>{}</summary><p class=\"answer\">{} <strong>{}</strong></p>\
              <p>{}</p><p class=\"kind\">{}</p>{}</details>{}</section>",
             live_views(&self.views),
             UiText::Predict.translate(lang),
             escaped(&self.ask),
-            truth.correct_index,
+            solution.correct_index,
             UiText::Reveal.translate(lang),
             UiText::Answer.translate(lang),
-            escaped(&self.choices[truth.correct_index].say),
+            escaped(&self.choices[solution.correct_index].say),
             escaped(&self.because),
             UiText::Why.translate(lang),
-            truth.reasons,
+            solution.reasons,
             skip_button(lang),
         ))
     }
 }
 
-/// True for a fault, a change, an election that is won, and an eviction.
+/// Returns whether `event` is a fault, a configuration change, a won election or an eviction.
 fn is_turning_point(event: &Event) -> bool {
     mark_of(&event.kind).is_some()
         || EventCategory::LeaderChange.is(event)
         || matches!(event.kind, EventKind::ContainerStopping { reason, .. } if reason.comes_back())
 }
 
-/// True for a step that every task or message takes, and in which nothing is chosen.
+/// Returns whether the event is a routine step of every task or message that involves no decision.
 fn is_bookkeeping(kind: &EventKind) -> bool {
     match kind {
-        EventKind::TaskAssigned { why, attempt, .. } => why.among <= 1 && *attempt <= 1,
+        EventKind::TaskAssigned { why: reason, attempt, .. } => reason.among <= 1 && *attempt <= 1,
         EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. } => true,
         _ => matches!(kind, EventKind::TaskSubmitted { .. } | EventKind::TaskQueued { .. }),
     }
 }
 
-/// The button that shows what follows a question; the page's script offers it while that is folded.
+/// Returns the button that reveals the text after a question. The page's script shows it while that text is collapsed.
 pub(super) fn skip_button(lang: Lang) -> String {
     format!("<button type=\"button\" class=\"skip-question\" hidden>{}</button>", UiText::Skip.translate(lang))
 }
 
-/// The choices of the question at `place`, as buttons.
-pub(super) fn radios<'a>(place: &str, choices: impl Iterator<Item = &'a str>) -> String {
-    let radio = |(number, say): (usize, &str)| {
-        let say = escaped(say);
-        format!("<label><input type=\"radio\" name=\"{place}\" value=\"{number}\"><span>{say}</span></label>")
+/// Renders the choices of question `question_id` as radio buttons.
+pub(super) fn radios<'a>(question_id: &str, choices: impl Iterator<Item = &'a str>) -> String {
+    let radio = |(number, label): (usize, &str)| {
+        let label = escaped(label);
+        format!("<label><input type=\"radio\" name=\"{question_id}\" value=\"{number}\"><span>{label}</span></label>")
     };
     choices.enumerate().map(radio).collect()
 }

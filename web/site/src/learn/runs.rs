@@ -1,4 +1,4 @@
-//! Runs of the scenarios that lessons name, and the figures that they come to.
+//! Runs and caches the scenarios that lessons refer to, and reads their metrics.
 
 use anyhow::{Context as _, Result, anyhow, bail};
 use std::cell::RefCell;
@@ -12,41 +12,41 @@ use switchyard::predicate::{ExpectationTarget, Predicate};
 use switchyard::scenario::{RunConfig, Scenario};
 use switchyard::world::World;
 
-/// Which run: a scenario, what of it is replaced, and the moment that is looked at, the end without one.
+/// A scenario, its overrides and the time up to which it is run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct RunSpec {
-    /// A lesson's own scenario, or a built-in one.
+    /// The name of a scenario in the book's folder, or of a built-in one.
     pub scenario: String,
     /// Paths and values, as `switchyard run --set` takes them.
     pub overrides: Vec<(String, String)>,
-    /// When.
+    /// The simulated time to stop at, or `None` to run to the end.
     pub at: Option<Time>,
 }
 
-/// The scenarios of the lessons, and the worlds that ran already.
+/// A loader for a book's scenarios that caches the worlds it has run.
 pub struct RunCache {
     folder: PathBuf,
     worlds: RefCell<BTreeMap<RunSpec, World>>,
 }
 
 impl RunCache {
-    /// Scenarios are looked for in `folder` first, then among those that come with the program. They may have scripts.
+    /// Creates a cache that looks for scenarios in `folder` and then among the built-in ones. Also enables scripted policies.
     pub fn new(folder: PathBuf) -> Self {
         switchyard::script::install();
         Self { folder, worlds: RefCell::default() }
     }
 
-    /// True when the scenario is a lesson's own, and not built in.
-    pub fn is_own(&self, name: &str) -> bool {
+    /// Returns whether the scenario `name` is a file in this cache's folder.
+    /*>>is_local*/ pub fn is_own(&self, name: &str) -> bool {
         self.folder.join(format!("{name}.yaml")).is_file()
     }
 
-    /// The names of the lessons' own scenarios, sorted.
+    /// Returns the sorted names of the scenarios in this cache's folder.
     ///
     /// # Errors
-    /// The folder that cannot be read.
-    pub fn own_names(&self) -> Result<Vec<String>> {
-        // All lessons may do with scenarios that are built in.
+    /// Returns an error if the folder cannot be read.
+    /*>>local_names*/ pub fn own_names(&self) -> Result<Vec<String>> {
+        // A book that uses only built-in scenarios has no folder.
         if !self.folder.is_dir() {
             return Ok(Vec::new());
         }
@@ -54,7 +54,7 @@ impl RunCache {
         let mut names = Vec::new();
         for entry in entries {
             let path = entry?.path();
-            if path.extension().is_some_and(|ending| ending == "yaml") {
+            if path.extension().is_some_and(|extension| extension == "yaml") {
                 names.extend(path.file_stem().map(|stem| stem.to_string_lossy().into_owned()));
             }
         }
@@ -62,10 +62,10 @@ impl RunCache {
         Ok(names)
     }
 
-    /// The scenario of a run, for a page of the reference.
+    /// Returns the scenario of `run`, for a page of the policy reference.
     ///
     /// # Errors
-    /// As for [`Runs::config`], and when it has later keys.
+    /// Returns an error if [`Self::config`] fails, or the configuration uses newer keys that `Scenario` cannot hold.
     pub fn scenario(&self, run: &RunSpec) -> Result<Scenario> {
         self.config(run)?
             .as_scenario()
@@ -73,14 +73,14 @@ impl RunCache {
             .with_context(|| format!("{}: the reference takes no later keys", run.scenario))
     }
 
-    /// The configuration of a run.
+    /// Loads the configuration of `run` with its overrides applied.
     ///
     /// # Errors
-    /// There is none, or it does not fit what is replaced.
+    /// Returns an error if the scenario does not exist or is invalid with the overrides.
     pub fn config(&self, run: &RunSpec) -> Result<RunConfig> {
         let name = &run.scenario;
-        let sets: Vec<_> = run.overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
-        let parse = |text: &str| RunConfig::parse_with(text, &sets).with_context(|| name.clone());
+        let overrides: Vec<_> = run.overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+        let parse = |text: &str| RunConfig::parse_with(text, &overrides).with_context(|| name.clone());
         if self.is_own(name) {
             return parse(&fs::read_to_string(self.folder.join(format!("{name}.yaml")))?);
         }
@@ -90,23 +90,23 @@ impl RunCache {
         }
     }
 
-    /// Calls `look` with the world at the moment that is looked at.
+    /// Calls `inspect` with the world at `run.at`, running the scenario unless it is cached.
     ///
     /// # Errors
-    /// The scenario does not run.
-    pub fn with_world<T>(&self, run: &RunSpec, look: impl FnOnce(&World) -> T) -> Result<T> {
+    /// Returns an error if the scenario cannot be run.
+    pub fn with_world<T>(&self, run: &RunSpec, inspect: impl FnOnce(&World) -> T) -> Result<T> {
         if !self.worlds.borrow().contains_key(run) {
             let mut world = World::from_config(&self.config(run)?).with_context(|| run.scenario.clone())?;
             world.run(run.at.unwrap_or(Time::NEVER), &mut ());
             self.worlds.borrow_mut().insert(run.clone(), world);
         }
-        Ok(look(&self.worlds.borrow()[run]))
+        Ok(inspect(&self.worlds.borrow()[run]))
     }
 
-    /// What a figure, or a sentence as 1 or 0, comes to in a run.
+    /// Returns the value of the metric `name` in `run`. A predicate evaluates to 1 or 0.
     ///
     /// # Errors
-    /// The scenario does not run, or there is no such figure.
+    /// Returns an error if the scenario cannot be run or has no such metric.
     pub fn metric(&self, run: &RunSpec, name: &str) -> Result<f64> {
         let value = self.with_world(run, |world| {
             let named = expect::figure(&world.view(), name);
@@ -115,10 +115,10 @@ impl RunCache {
         value.filter(|value| value.is_finite()).ok_or_else(|| anyhow!("{}: there is no figure {name:?}", run.scenario))
     }
 
-    /// A number or a length of time, in seconds, of the scenario as it is written out in full.
+    /// Returns the setting at `path`, taking defaults into account. Durations are in seconds.
     ///
     /// # Errors
-    /// There is no such scenario, or no such value.
+    /// Returns an error if the scenario does not exist or has no number or duration at `path`.
     pub fn setting(&self, run: &RunSpec, path: &str) -> Result<f64> {
         let scenario = serde_json::to_value(self.config(run)?)?;
         let value = scenario.pointer(&format!("/{}", path.replace('.', "/")));
@@ -128,10 +128,10 @@ impl RunCache {
         value.and_then(number).ok_or_else(|| anyhow!("{}: there is no setting {path:?} that is a number", run.scenario))
     }
 
-    /// What became of the claims that a scenario makes.
+    /// Runs the scenario `name` and evaluates its `expect` claims.
     ///
     /// # Errors
-    /// The scenario does not run.
+    /// Returns an error if the scenario cannot be run.
     pub fn claims(&self, name: &str) -> Result<Vec<Claim>> {
         let run = RunSpec { scenario: name.to_owned(), ..RunSpec::default() };
         let scenario = self.config(&run)?.scenario;
@@ -139,20 +139,20 @@ impl RunCache {
     }
 }
 
-/// A sentence about the runs of a scenario.
+/// Parses a predicate and checks its names against `scenario`.
 ///
 /// # Errors
-/// What is wrong with it.
+/// Returns an error if the predicate is malformed or uses an unknown name.
 pub fn parse_predicate(text: &str, scenario: &Scenario) -> Result<Predicate> {
-    let read = Predicate::parse(text).and_then(|sentence| sentence.check(&scenario.names()).map(|()| sentence));
-    read.map_err(|mistake| anyhow!("{text:?}: {mistake}"))
+    let parsed = Predicate::parse(text).and_then(|predicate| predicate.check(&scenario.names()).map(|()| predicate));
+    parsed.map_err(|error| anyhow!("{text:?}: {error}"))
 }
 
-/// A moment such as `1.5s`.
+/// Parses a simulated time such as `1.5s`.
 ///
 /// # Errors
-/// It is none.
+/// Returns an error if `text` is not a duration.
 pub fn parse_time(text: &str) -> Result<Time> {
-    let length: Duration = text.trim().parse().map_err(|error| anyhow!("{text:?} is no moment: {error}"))?;
-    Ok(Time::ZERO + length)
+    let duration: Duration = text.trim().parse().map_err(|error| anyhow!("{text:?} is no moment: {error}"))?;
+    Ok(Time::ZERO + duration)
 }

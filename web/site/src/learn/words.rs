@@ -1,4 +1,4 @@
-//! What figures, questions and exercises say, in both languages, and the names of what knobs turn.
+//! The translated labels of figures, questions and exercises, and the display names of parameter values.
 
 use super::marker::format_value;
 use super::runs::parse_time;
@@ -8,35 +8,35 @@ use switchyard::policy::Family;
 use switchyard::queue::Queue;
 use switchyard_picture::text::{Lang, policy_name};
 
-/// A string of figures, questions and exercises.
+/// A fixed label used in figures, questions and exercises.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum UiText {
-    /// Over a knob.
+    /// The legend of a figure's parameter control.
     Knob,
-    /// Before the numbers of steps.
+    /// The label before the step numbers.
     Step,
     /// The link below a figure.
     Open,
-    /// Above what happened last.
+    /// The heading of the list of recent events.
     Transcript,
-    /// Above a question.
+    /// The heading of a question.
     Predict,
-    /// Opens the answer.
+    /// The control that reveals the answer.
     Reveal,
-    /// Shows what follows a question, and not its answer.
+    /// The button that reveals the text after a question without showing the answer.
     Skip,
-    /// Before the right choice.
+    /// The label before the correct choice.
     Answer,
-    /// Above the reasons.
+    /// The heading of an answer's explanation.
     Why,
-    /// Above an exercise.
+    /// The heading of an exercise.
     Exercise,
-    /// Before a completion code.
+    /// The label before a completion code.
     Code,
 }
 
 impl UiText {
-    /// In this language.
+    /// Returns the label in `lang`.
     pub fn translate(self, lang: Lang) -> &'static str {
         let (english, chinese) = match self {
             Self::Knob => ("Try", "试一试"),
@@ -55,19 +55,19 @@ impl UiText {
     }
 }
 
-/// What a knob's value is called.
+/// Returns the display name of `value` for the scenario setting at `path`.
 pub fn value_name(path: &str, value: &str, lang: Lang) -> String {
     let key = value.trim_start_matches('{').split([':', '}']).next().unwrap_or_default().trim();
-    let of = |found: Option<&'static str>| found.map(str::to_owned);
+    let to_owned = |found: Option<&'static str>| found.map(str::to_owned);
     let named = match path {
         "policies.queue" => {
-            of(Queue::TABLE.iter().find(|entry| entry.key == key).map(|entry| policy_name::<Queue>(lang, entry)))
+            to_owned(Queue::TABLE.iter().find(|entry| entry.key == key).map(|entry| policy_name::<Queue>(lang, entry)))
         }
         "policies.balance" => {
-            of(Balance::TABLE.iter().find(|entry| entry.key == key).map(|entry| policy_name::<Balance>(lang, entry)))
+            to_owned(Balance::TABLE.iter().find(|entry| entry.key == key).map(|entry| policy_name::<Balance>(lang, entry)))
         }
         "policies.place" => {
-            of(Place::TABLE.iter().find(|entry| entry.key == key).map(|entry| policy_name::<Place>(lang, entry)))
+            to_owned(Place::TABLE.iter().find(|entry| entry.key == key).map(|entry| policy_name::<Place>(lang, entry)))
         }
         _ if value.ends_with('s') => parse_time(value).and_then(|at| format_value(at.as_secs_f64(), "s", lang)).ok(),
         _ => None,

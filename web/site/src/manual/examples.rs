@@ -10,26 +10,26 @@ use switchyard::builtin;
 use switchyard::link::RunLink;
 use switchyard::scenario::{RunConfig, from_text, to_inline_yaml};
 
-/// A value of up to this many bytes fits one line; among such values the shortest scenario wins.
-const LINE: usize = 60;
+/// Length in bytes up to which a value fits on one line. Among such values, the one from the shortest scenario is preferred.
+/*>>LINE_LENGTH*/ const LINE: usize = 60;
 
 /// A field's value in a scenario.
 #[derive(Clone, Debug)]
 pub struct Example {
-    /// As YAML on one line.
+    /// The value as single-line YAML.
     pub value: String,
     /// The name of the scenario.
     pub scenario: String,
-    /// The fragment of the playground's address that opens it.
+    /// The playground URL fragment that opens the scenario.
     pub fragment: String,
-    /// The least is shown: a value that is not the default, then a short value, then a short scenario.
+    /// Sort key, lowest first: prefers a non-default value, then a short value, then a short scenario.
     rank: (bool, usize, usize),
 }
 
-/// The best example of each field, by the field's key.
+/// Returns the best example of each field, by field key.
 ///
 /// # Errors
-/// A scenario cannot be read.
+/// Returns an error if a scenario cannot be read.
 pub fn examples(runs: &RunCache) -> Result<BTreeMap<String, Example>> {
     let built_in = builtin::SCENARIOS.iter().map(|&(key, text)| (key.to_owned(), key.to_owned(), text.to_owned()));
     let mut scenarios: Vec<_> = built_in.collect();
@@ -42,29 +42,29 @@ pub fn examples(runs: &RunCache) -> Result<BTreeMap<String, Example>> {
     for (scenario, fragment, text) in scenarios {
         let document: Value = from_text(&text).map_err(|error| anyhow!("{scenario}: {error}"))?;
         visit(ROOT, definition(ROOT), &document, &mut |key, schema, value| {
-            let written = to_inline_yaml(value);
-            let is_dull = schema["default"] == *value || ["{}", "[]", "null"].contains(&written.as_str());
-            let rank = (is_dull, written.len().max(LINE), text.len());
-            if best.get(key).is_none_or(|known| rank < known.rank) {
+            let yaml = to_inline_yaml(value);
+            let is_trivial = schema["default"] == *value || ["{}", "[]", "null"].contains(&yaml.as_str());
+            let rank = (is_trivial, yaml.len().max(LINE), text.len());
+            if best.get(key).is_none_or(|existing| rank < existing.rank) {
                 let scenario = scenario.clone();
                 let fragment = fragment.clone();
-                best.insert(key.to_owned(), Example { value: written, scenario, fragment, rank });
+                best.insert(key.to_owned(), Example { value: yaml, scenario, fragment, rank });
             }
         });
     }
     Ok(best)
 }
 
-/// Calls `found` with the key, the schema and the value of every field in `value`.
-fn visit(key: &str, schema: &Value, value: &Value, found: &mut impl FnMut(&str, &Value, &Value)) {
+/// Calls `on_field` with the key, schema and value of every field in `value`.
+fn visit(key: &str, schema: &Value, value: &Value, on_field: &mut impl FnMut(&str, &Value, &Value)) {
     if let Some(key) = reference(schema) {
-        return visit(key, definition(key), value, found);
+        return visit(key, definition(key), value, on_field);
     }
-    for form in alternatives(schema) {
-        visit(key, form, value, found);
+    for alternative in alternatives(schema) {
+        visit(key, alternative, value, on_field);
     }
     for item in value.as_array().into_iter().flatten() {
-        visit(key, &schema["items"], item, found);
+        visit(key, &schema["items"], item, on_field);
     }
     let mut required = schema["required"].as_array().into_iter().flatten().filter_map(Value::as_str);
     let map = value.as_object().filter(|map| required.all(|name| map.contains_key(name)));
@@ -72,10 +72,10 @@ fn visit(key: &str, schema: &Value, value: &Value, found: &mut impl FnMut(&str, 
         match schema["properties"].get(name) {
             Some(field) => {
                 let key = format!("{key}.{name}");
-                found(&key, field, inner);
-                visit(&key, field, inner, found);
+                on_field(&key, field, inner);
+                visit(&key, field, inner, on_field);
             }
-            None => visit(key, &schema["additionalProperties"], inner, found),
+            None => visit(key, &schema["additionalProperties"], inner, on_field),
         }
     }
 }

@@ -18,18 +18,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard::scenario::to_inline_yaml;
 use switchyard_picture::text::Lang;
 
-/// The Chinese descriptions, by key.
+/// Reads the Chinese field descriptions, by key.
 ///
 /// # Errors
-/// Their file cannot be read.
+/// Returns an error if `manual/zh/fields.json` cannot be read or parsed.
 pub fn chinese() -> Result<BTreeMap<String, String>> {
     serde_json::from_str(&read_static("manual/zh/fields.json")?).context("manual/zh/fields.json")
 }
 
-/// The entries of the top-level fields, and the pages below them.
+/// Returns the HTML entries of the top-level fields, and the chapters for their nested types.
 ///
 /// # Errors
-/// A field has no description in this language, or no scenario uses it.
+/// Returns an error if a field has no description in `lang` or no scenario uses it.
 pub fn pages(lang: Lang, runs: &RunCache) -> Result<(String, Vec<Chapter>)> {
     let writer = Writer { lang, chinese: chinese()?, examples: examples(runs)?, policies: reference::policies(lang) };
     let top_level = format!("{}\n\n{}\n", writer.entries(&SECTIONS[0])?, writer.index());
@@ -66,8 +66,8 @@ impl Writer {
         let body = match family(key) {
             Some(family) => self.policies(family),
             None => {
-                let about = self.prose(key, description(definition(key)))?;
-                format!("<p>{about}</p>{}\n\n{}", self.values(key, definition(key))?, self.entries(section)?)
+                let intro = self.prose(key, description(definition(key)))?;
+                format!("<p>{intro}</p>{}\n\n{}", self.values(key, definition(key))?, self.entries(section)?)
             }
         };
         Ok(format!("<h2 id=\"{key}\">{title}</h2>\n\n{body}\n\n"))
@@ -80,13 +80,13 @@ impl Writer {
 
     fn entry(&self, field: &Field, path: &str) -> Result<String> {
         let Field { key, schema, .. } = field;
-        let word = |english, chinese| self.lang.pick(english, chinese);
+        let translate = |english, chinese| self.lang.pick(english, chinese);
         let presence = match (field.presence, schema.get("default")) {
-            (Presence::Required, _) => word("required", "必填").to_owned(),
-            (Presence::Alternative, _) => word("one of the alternatives", "多选一").to_owned(),
-            (_, None | Some(Value::Null)) => word("optional", "可选").to_owned(),
+            (Presence::Required, _) => translate("required", "必填").to_owned(),
+            (Presence::Alternative, _) => translate("one of the alternatives", "多选一").to_owned(),
+            (_, None | Some(Value::Null)) => translate("optional", "可选").to_owned(),
             (_, Some(default)) => {
-                format!("{} <code>{}</code>", word("default", "默认为"), escaped(&to_inline_yaml(default)))
+                format!("{} <code>{}</code>", translate("default", "默认为"), escaped(&to_inline_yaml(default)))
             }
         };
         let Example { value, scenario, fragment, .. } = self
@@ -101,9 +101,9 @@ impl Writer {
             describe_type(schema, self.lang),
             self.prose(key, without_default(field))?,
             self.values(key, schema)?,
-            // Two braces in a row would be taken for a marker.
+            // Escape braces, since `{{` would be parsed as a marker.
             escaped(value).replace('{', "&#123;"),
-            word("run in", "运行示例"),
+            translate("run in", "运行示例"),
         ))
     }
 
@@ -115,9 +115,9 @@ impl Writer {
         Ok(if items.is_empty() { items } else { format!("<ul class=\"values\">{items}</ul>") })
     }
 
-    /// A family's policies, each with its parameters' defaults and a link to its page in the reference.
+    /// Renders a family's policies, each with its default parameters and a link to its reference page.
     fn policies(&self, family: &str) -> String {
-        let about = self.lang.pick("A policy's key alone, or a map from the key to parameters. The examples show every parameter with its default; \
+        let intro = self.lang.pick("A policy's key alone, or a map from the key to parameters. The examples show every parameter with its default; \
             the policy's page explains them.",
             "只写策略的键，或写成从键到参数的映射。示例列出了每个参数及其默认值，参数的含义见该策略的页面。",
         );
@@ -137,19 +137,18 @@ impl Writer {
         let script = format!(
             "\n\n<div class=\"field\"><p><a class=\"name\" href=\"#{SCRIPT}\">script</a></p><p>{script}</p></div>"
         );
-        let about = if entries.is_empty() { String::new() } else { format!("<p>{about}</p>") };
-        format!("{about}{entries}{}", if takes_scripts(family) { script.as_str() } else { "" })
+        let intro = if entries.is_empty() { String::new() } else { format!("<p>{intro}</p>") };
+        format!("{intro}{entries}{}", if takes_scripts(family) { script.as_str() } else { "" })
     }
 
     fn address(&self, policy: &Policy) -> String {
         format!("../../reference/{}/{}", folder_of(self.lang), policy.file())
     }
 
-    /// The graph by which `book.js` follows `fields.html#at=nodes.0.cpu` to its entry: for each key and each field name, the
-    /// address of the field's entry, then the keys under which its own fields are found.
+    /// Embeds the graph that `book.js` uses to resolve `fields.html#at=nodes.0.cpu`. It maps each parent key and field name to the URL of the field's entry, followed by the keys under which its nested fields are found.
     fn index(&self) -> String {
         let mut graph = BTreeMap::<String, Map<String, Value>>::new();
-        for (section, field) in SECTIONS.iter().flat_map(|section| section.fields.iter().map(move |one| (section, one)))
+        for (section, field) in SECTIONS.iter().flat_map(|section| section.fields.iter().map(move |field| (section, field)))
         {
             let (parent, name) = field.key.rsplit_once('.').unwrap_or_default();
             let mut edge = vec![section.address(&field.key), field.key.clone()];
@@ -170,15 +169,15 @@ impl Writer {
     }
 }
 
-/// The English description, without its closing sentence on the default where the entry's first line has the value.
+/// Returns the English description, dropping its final sentence about the default if the entry's first line already shows that value.
 pub(super) fn without_default(field: &Field) -> &str {
     let has_value = !field.schema["default"].is_null();
     field.description.rsplit_once("Default ").filter(|_| has_value).map_or(field.description, |(before, _)| before)
 }
 
-/// A description as HTML on one line; backticks mark code.
+/// Converts a description to single-line HTML, with backticks marking code.
 fn inline(text: &str) -> String {
-    let part = |(place, part): (usize, &str)| match place % 2 {
+    let part = |(index, part): (usize, &str)| match index % 2 {
         0 => escaped(part),
         _ => format!("<code>{}</code>", escaped(part)),
     };

@@ -66,10 +66,10 @@ fn table(section: &Section) -> String {
     }
 }
 
-/// A description, followed by the values that `schema` takes.
-fn meaning(about: &str, schema: &Value) -> String {
-    let values = values("", schema).into_iter().map(|(_, value, about)| format!("<br>`{value}` {about}"));
-    about.trim_end().to_owned() + &values.collect::<String>()
+/// Returns `summary`, followed by the documented values that `schema` allows.
+fn meaning(summary: &str, schema: &Value) -> String {
+    let values = values("", schema).into_iter().map(|(_, value, summary)| format!("<br>`{value}` {summary}"));
+    summary.trim_end().to_owned() + &values.collect::<String>()
 }
 
 fn without_tags(html: &str) -> String {
@@ -83,12 +83,12 @@ fn row(cells: &[&str]) -> String {
 }
 
 #[test]
-fn the_file_of_fields_is_that_of_the_schema() {
+fn fields_file_matches_the_schema() {
     let path = static_folder().join("manual/fields.md");
     let generated = file();
     if std::env::var_os("BLESS").is_some() {
         fs::write(&path, &generated).expect("the manual's folder can be written");
     }
-    let kept = fs::read_to_string(path).expect("the manual has the fields");
-    assert!(kept == generated, "static/manual/fields.md is out of date: run this test with BLESS=1");
+    let committed = fs::read_to_string(path).expect("the manual has the fields");
+    assert!(committed == generated, "static/manual/fields.md is out of date: run this test with BLESS=1");
 }

@@ -15,105 +15,105 @@ pub const SCRIPT: &str = "Script";
 
 static SCHEMA: LazyLock<Value> = LazyLock::new(switchyard::scenario::schema);
 
-/// The sections, the scenario first, then by their distance from it.
+/// All sections in breadth-first order, starting with the scenario itself.
 pub static SECTIONS: LazyLock<Vec<Section>> = LazyLock::new(sections);
 
 /// A type with a heading of its own.
 #[derive(Debug)]
 pub struct Section {
-    /// Its name in the schema.
+    /// The type's name in the schema.
     pub key: &'static str,
-    /// The shortest path to it, such as `nodes[].taints[]`.
+    /// The shortest field path to the type, such as `nodes[].taints[]`.
     pub path: String,
-    /// The top-level field on whose page it is, or [`SHARED_PAGE`]; empty for the scenario.
+    /// The top-level field whose page documents the type, or [`SHARED_PAGE`]. Empty for the scenario itself.
     pub page: String,
-    /// Its fields; those of an inline map follow the map.
+    /// The type's fields. The fields of an inline map directly follow that map.
     pub fields: Vec<Field>,
 }
 
 /// A field of a type.
 #[derive(Debug)]
 pub struct Field {
-    /// Such as `Arrivals.poisson.rate`.
+    /// The field's key, such as `Arrivals.poisson.rate`.
     pub key: String,
-    /// Its schema.
+    /// The field's JSON Schema.
     pub schema: &'static Value,
-    /// In English.
+    /// The English description.
     pub description: &'static str,
-    /// Whether it has to be there.
+    /// Whether the field is required.
     pub presence: Presence,
 }
 
-/// Whether a field has to be there.
+/// Whether a field is required.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Presence {
-    /// It may be left out.
+    /// The field may be omitted.
     Optional,
-    /// It may not.
+    /// The field must be present.
     Required,
-    /// It names one of several alternatives.
+    /// The field selects one of several alternatives.
     Alternative,
 }
 
 impl Section {
-    /// Its address among the manual's pages.
+    /// Returns the relative URL of `anchor` on this section's page.
     pub fn address(&self, anchor: &str) -> String {
         let dash = if self.page.is_empty() { "" } else { "-" };
         format!("fields{dash}{}.html#{anchor}", self.page)
     }
 }
 
-/// The section of a type, unless the type is described where it is used.
+/// Returns the section of type `key`, or `None` if the type is documented inline.
 pub fn section(key: &str) -> Option<&'static Section> {
     SECTIONS.iter().find(|section| section.key == key)
 }
 
-/// The schema of a type.
+/// Returns the schema of type `key`.
 pub fn definition(key: &str) -> &'static Value {
     if key == ROOT { &SCHEMA } else { &SCHEMA["$defs"][key] }
 }
 
-/// The type that `schema` refers to.
+/// Returns the name of the type that `schema` refers to with `$ref`.
 pub fn reference(schema: &Value) -> Option<&str> {
     schema["$ref"].as_str()?.rsplit('/').next()
 }
 
-/// The alternatives of `schema`.
+/// Returns the `oneOf` and `anyOf` alternatives of `schema`.
 pub fn alternatives(schema: &Value) -> impl Iterator<Item = &Value> {
-    ["oneOf", "anyOf"].into_iter().filter_map(|rule| schema[rule].as_array()).flatten()
+    ["oneOf", "anyOf"].into_iter().filter_map(|keyword| schema[keyword].as_array()).flatten()
 }
 
-/// The family whose policy this type chooses. Its parameters are in the reference of policies.
+/// Returns the policy family if the type `key` selects a policy. Policy parameters are documented in the policy reference.
 pub fn family(key: &str) -> Option<&str> {
     key.strip_suffix("_policy")
 }
 
-/// True when a policy of this family can be a script.
+/// Returns whether a policy of this family can be a script.
 pub fn takes_scripts(family: &str) -> bool {
-    alternatives(definition(&format!("{family}_policy"))).any(|form| form["properties"].get("script").is_some())
+    alternatives(definition(&format!("{family}_policy"))).any(|alternative| alternative["properties"].get("script").is_some())
 }
 
-/// The description in `schema`, or nothing.
+/// Returns the description in `schema`, or an empty string.
 pub fn description(schema: &Value) -> &str {
     schema["description"].as_str().unwrap_or_default()
 }
 
-/// The types with sections that a value of `schema` can have, each with what its path ends in: `[]` in a list, `.*` in a map.
+/// Returns the types with sections that `schema` can contain, each with its path suffix: `[]` in a list and `.*` in a map.
 pub fn referenced_sections(schema: &'static Value) -> Vec<(&'static str, String)> {
     if let Some(key) = reference(schema) {
         return if has_section(key) { vec![(key, String::new())] } else { referenced_sections(definition(key)) };
     }
     let mut found: Vec<_> = alternatives(schema).flat_map(referenced_sections).collect();
-    for (rule, step) in [("items", "[]"), ("additionalProperties", ".*")] {
-        let inner = schema.get(rule).map(referenced_sections).unwrap_or_default();
-        found.extend(inner.into_iter().map(|(key, rest)| (key, format!("{step}{rest}"))));
+    for (keyword, suffix) in [("items", "[]"), ("additionalProperties", ".*")] {
+        let inner = schema.get(keyword).map(referenced_sections).unwrap_or_default();
+        found.extend(inner.into_iter().map(|(key, rest)| (key, format!("{suffix}{rest}"))));
     }
     found
 }
 
-/// Maps, policies and texts with a syntax have a section. Enumerations and unions are described where they are used.
+/// Returns whether a type gets a section, as maps, policies and strings with a pattern do. Enumerations and unions are documented inline.
 fn has_section(key: &str) -> bool {
-    let has_syntax = alternatives(definition(key)).any(|form| form.get("pattern").is_some());
+    let has_syntax = alternatives(definition(key)).any(|alternative| alternative.get("pattern").is_some());
     has_syntax || family(key).is_some() || !fields(key).is_empty()
 }
 
@@ -125,17 +125,17 @@ fn fields(key: &str) -> Vec<Field> {
     found
 }
 
-/// `variant` describes the alternative that `schema` is. Its first required field names it, and takes that description.
+/// Appends the fields of `schema` to `found`. If `schema` is an alternative, `variant` is its description, which goes to the first required field because that field names the alternative.
 fn collect(key: &str, schema: &'static Value, variant: &'static str, found: &mut Vec<Field>) {
-    for form in alternatives(schema) {
-        collect(key, form, description(form), found);
+    for alternative in alternatives(schema) {
+        collect(key, alternative, description(alternative), found);
     }
-    for inner in ["items", "additionalProperties"].into_iter().filter_map(|rule| schema.get(rule)) {
+    for inner in ["items", "additionalProperties"].into_iter().filter_map(|keyword| schema.get(keyword)) {
         collect(key, inner, "", found);
     }
     for (name, inner) in schema["properties"].as_object().into_iter().flatten() {
         let key = format!("{key}.{name}");
-        let presence = match schema["required"].as_array().and_then(|all| all.iter().position(|one| one == name)) {
+        let presence = match schema["required"].as_array().and_then(|required| required.iter().position(|entry| entry == name)) {
             Some(0) if !variant.is_empty() => Presence::Alternative,
             Some(_) => Presence::Required,
             None => Presence::Optional,
@@ -148,28 +148,28 @@ fn collect(key: &str, schema: &'static Value, variant: &'static str, found: &mut
     }
 }
 
-/// A breadth-first search: a type goes to the page of the top-level field nearest to it, and to the shared page on a tie.
+/// Collects the sections breadth-first. A type goes on the page of the nearest top-level field, or on the shared page if there is a tie.
 fn sections() -> Vec<Section> {
-    let mut all = vec![Section { key: ROOT, path: String::new(), page: String::new(), fields: fields(ROOT) }];
+    let mut collected = vec![Section { key: ROOT, path: String::new(), page: String::new(), fields: fields(ROOT) }];
     let mut level = 0..1;
     while !level.is_empty() {
-        let children: Vec<_> = all[level.clone()].iter().flat_map(children).collect();
+        let children: Vec<_> = collected[level.clone()].iter().flat_map(children).collect();
         for child in children {
-            match all.iter().position(|known| known.key == child.key) {
-                None => all.push(child),
-                Some(twin) if twin >= level.end && all[twin].page != child.page => {
-                    all[twin].page = SHARED_PAGE.to_owned()
+            match collected.iter().position(|existing| existing.key == child.key) {
+                None => collected.push(child),
+                Some(duplicate) if duplicate >= level.end && collected[duplicate].page != child.page => {
+                    collected[duplicate].page = SHARED_PAGE.to_owned()
                 }
                 Some(_) => {}
             }
         }
-        level = level.end..all.len();
+        level = level.end..collected.len();
     }
-    // No field leads to it, since the fields of a policy are its family's.
+    // The search never reaches the script type, because it does not descend into policies.
     let path = "policies.*.script".to_owned();
     let page = "policies".to_owned();
-    all.push(Section { key: SCRIPT, path, page, fields: fields(SCRIPT) });
-    all
+    collected.push(Section { key: SCRIPT, path, page, fields: fields(SCRIPT) });
+    collected
 }
 
 fn children(parent: &Section) -> impl Iterator<Item = Section> {
@@ -180,7 +180,7 @@ fn children(parent: &Section) -> impl Iterator<Item = Section> {
             let page = match family(key) {
                 None if fields.is_empty() => SHARED_PAGE,
                 _ if parent.key == ROOT => name,
-                // A script can switch policies too, but users look for them here.
+                // A scenario's script can also switch policies, but users look for them on this page.
                 Some(_) => "policies",
                 None => &parent.page,
             };

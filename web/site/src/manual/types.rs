@@ -6,7 +6,7 @@ use serde_json::Value;
 use switchyard::scenario::to_inline_yaml;
 use switchyard_picture::text::Lang;
 
-/// As HTML: "list of NodeSpec", "integer, 0 to 100".
+/// Describes the type of `schema` as HTML, for example "list of `NodeSpec`" or "integer".
 pub fn describe_type(schema: &Value, lang: Lang) -> String {
     let mut forms = Vec::new();
     collect_forms(schema, lang, &mut forms);
@@ -23,7 +23,7 @@ fn collect_forms(schema: &Value, lang: Lang, forms: &mut Vec<String>) {
     alternatives(schema).for_each(|form| collect_forms(form, lang, forms));
 }
 
-/// What the pages call a type.
+/// Returns the display name of type `key`.
 pub fn name(key: &str, lang: Lang) -> String {
     family(key).map_or_else(|| key.to_owned(), |family| format!("{family} {}", lang.pick("policy", "策略")))
 }
@@ -34,12 +34,12 @@ fn describe_plain(schema: &Value, lang: Lang) -> Option<String> {
     }
     // An optional field has the types `[T, "null"]`.
     let kind = schema["type"].as_str().or(schema["type"][0].as_str())?;
-    let around =
+    let describe_container =
         |english: &str, chinese: &str, inner| lang.pick(english, chinese).replace('…', &describe_type(inner, lang));
-    let word = match kind {
-        "array" => return Some(around("list of …", "… 的列表", &schema["items"])),
+    let type_name = match kind {
+        "array" => return Some(describe_container("list of …", "… 的列表", &schema["items"])),
         "object" if schema["additionalProperties"].is_object() => {
-            return Some(around("map of names to …", "名称到 … 的映射", &schema["additionalProperties"]));
+            return Some(describe_container("map of names to …", "名称到 … 的映射", &schema["additionalProperties"]));
         }
         "object" => lang.pick("map", "映射"),
         "string" => lang.pick("string", "字符串"),
@@ -48,15 +48,15 @@ fn describe_plain(schema: &Value, lang: Lang) -> Option<String> {
         "boolean" => lang.pick("boolean", "布尔值"),
         _ => return None,
     };
-    Some(word.to_owned())
+    Some(type_name.to_owned())
 }
 
-/// The described values that `schema` takes, as key, value and English description. `key` is that of `schema`.
+/// Returns the documented values that `schema` allows, as key, value and English description. `key` is the key of `schema`.
 pub fn values<'a>(key: &str, schema: &'a Value) -> Vec<(String, &'a str, &'a str)> {
     if let Some(key) = reference(schema) {
         return if section(key).is_some() { Vec::new() } else { values(key, definition(key)) };
     }
-    let own = schema["const"].as_str().filter(|_| !description(schema).is_empty());
+    let constant = schema["const"].as_str().filter(|_| !description(schema).is_empty());
     let inner = alternatives(schema).chain(schema.get("items")).flat_map(|form| values(key, form));
-    own.map(|value| (format!("{key}={value}"), value, description(schema))).into_iter().chain(inner).collect()
+    constant.map(|value| (format!("{key}={value}"), value, description(schema))).into_iter().chain(inner).collect()
 }

@@ -1,4 +1,4 @@
-//! Which lesson uses which policy, read off the scenarios that its figures and questions run.
+//! Finds the policies that each lesson uses, from the scenarios that its figures and questions run.
 
 use super::policy::Policy;
 use crate::book::read_chapters;
@@ -16,30 +16,30 @@ use switchyard::consensus::Consensus;
 use switchyard::subject::PictureKind;
 use switchyard_picture::text::Lang;
 
-/// A lesson, as far as the reference needs it.
+/// The information about a lesson that the reference needs.
 pub struct Lesson {
-    /// Its title in the language of the book.
+    /// The lesson's title in the book's language.
     pub title: String,
-    /// The file of its page.
+    /// The file name of the lesson's page.
     pub file: String,
     scenarios: Vec<String>,
-    /// The picture of each.
+    /// The kind of picture for each entry of `scenarios`.
     pictures: Vec<PictureKind>,
-    /// Whether one of them has control nodes.
+    /// Whether a built-in scenario of the lesson has replicated control nodes.
     replicated: bool,
-    /// Paths, and the values that they are given.
-    values: Vec<(String, String)>,
+    /// The scenario overrides that the lesson uses, as path and value.
+    /*>>overrides*/ values: Vec<(String, String)>,
 }
 
 impl Lesson {
-    /// How many of its figures and questions run the built-in scenario with this key.
+    /// Returns how many of the lesson's figures and questions run the built-in scenario `key`.
     pub fn run_count(&self, key: &str) -> usize {
         self.scenarios.iter().filter(|scenario| *scenario == key).count()
     }
 
-    /// How many of them have this picture.
+    /// Returns how many of the lesson's figures and questions have this kind of picture.
     pub fn picture_count(&self, picture: PictureKind) -> usize {
-        self.pictures.iter().filter(|own| **own == picture).count()
+        self.pictures.iter().filter(|kind| **kind == picture).count()
     }
 }
 
@@ -47,54 +47,53 @@ impl Lesson {
 pub struct Lessons(Vec<Lesson>);
 
 impl Lessons {
-    /// Reads them.
+    /// Reads all lessons in `lang`.
     ///
     /// # Errors
-    /// The first that cannot be read.
+    /// Returns an error if a lesson cannot be read.
     pub fn read(lang: Lang) -> Result<Self> {
         let book = read_chapters(learn::BOOK.source_folder, lang)?;
         let runs = learn::BOOK.runs();
         Ok(Self(book.chapters().map(|chapter| lesson(chapter, &runs)).collect::<Result<_>>()?))
     }
 
-    /// In the order of the book.
+    /// Returns the lessons in book order.
     pub fn all(&self) -> impl Iterator<Item = &Lesson> {
         self.0.iter()
     }
 
-    /// Those that turn to a policy, or run a scenario that shows it. Of control planes all that have it: it is what they are
-    /// about.
+    /// Returns the lessons that select `policy` in an override or run its demo scenario. A non-default consensus protocol matches every lesson with control nodes, since consensus is their topic.
     pub fn using_policy<'a>(&'a self, policy: &'a Policy) -> impl Iterator<Item = &'a Lesson> {
-        let key = |value: &str| {
+        let names_policy = |value: &str| {
             value.trim_start_matches('{').split([':', '}']).next().unwrap_or_default().trim() == policy.key
         };
-        let control = policy.path == Consensus::PATH;
-        let shown = policy.demo_scenario().filter(|_| !control);
+        let is_consensus = policy.path == Consensus::PATH;
+        let demo = policy.demo_scenario().filter(|_| !is_consensus);
         self.0.iter().filter(move |lesson| {
-            lesson.values.iter().any(|(path, value)| path == policy.path && key(value))
-                || shown.is_some_and(|shown| lesson.run_count(shown) > 0)
-                || control && !policy.is_default && lesson.replicated
+            lesson.values.iter().any(|(path, value)| path == policy.path && names_policy(value))
+                || demo.is_some_and(|demo| lesson.run_count(demo) > 0)
+                || is_consensus && !policy.is_default && lesson.replicated
         })
     }
 }
 
 fn lesson(chapter: &Chapter, runs: &RunCache) -> Result<Lesson> {
     let mut scenarios = Vec::new();
-    let mut values = Vec::new();
+    let mut overrides = Vec::new();
     let text = replace_blocks(&chapter.content, "question", |block| {
         let question = Question::parse(block)?;
         scenarios.push(question.scenario.clone());
-        values.extend(parse_overrides(&question.set)?);
+        overrides.extend(parse_overrides(&question.set)?);
         for choice in &question.choices {
-            values.extend(parse_overrides(&choice.set)?);
+            overrides.extend(parse_overrides(&choice.set)?);
         }
         Ok(String::new())
     })?;
     replace(&text, FIGURE, |element| {
         scenarios.push(element.get("scenario").to_owned());
-        values.extend(parse_overrides(element.get("set"))?);
-        let turned = element.get("values").split('|').map(str::trim);
-        values.extend(turned.map(|value| (element.get("knob").to_owned(), value.to_owned())));
+        overrides.extend(parse_overrides(element.get("set"))?);
+        let knob_values = element.get("values").split('|').map(str::trim);
+        overrides.extend(knob_values.map(|value| (element.get("knob").to_owned(), value.to_owned())));
         Ok(String::new())
     })?;
     let stem = chapter.path.as_ref().and_then(|path| path.file_stem()).unwrap_or_default();
@@ -103,7 +102,7 @@ fn lesson(chapter: &Chapter, runs: &RunCache) -> Result<Lesson> {
     for name in scenarios.iter().collect::<BTreeSet<_>>() {
         configs.insert(name, runs.config(&RunSpec { scenario: name.clone(), ..RunSpec::default() })?);
     }
-    let replicated = configs.iter().any(|(name, it)| it.scenario.control.is_some() && !runs.is_own(name));
+    let replicated = configs.iter().any(|(name, config)| config.scenario.control.is_some() && !runs.is_own(name));
     let pictures = scenarios.iter().map(|name| PictureKind::of(&configs[name].scenario)).collect();
-    Ok(Lesson { title: chapter.name.clone(), file, scenarios, pictures, replicated, values })
+    Ok(Lesson { title: chapter.name.clone(), file, scenarios, pictures, replicated, values: overrides })
 }

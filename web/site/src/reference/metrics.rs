@@ -1,11 +1,11 @@
-//! The figures that scenarios make claims about, in words, and their values as people read them.
+//! Display names and formatting for the metrics that scenarios make claims about.
 
 use crate::book::Translation;
 use switchyard::scenario::Bounds;
 use switchyard_picture::numbers::{format_seconds, format_trimmed};
 use switchyard_picture::text::Lang;
 
-/// The last part of a figure's name, or the last two, in both languages; and whether it is in seconds.
+/// The display names of all metrics.
 const NAMES: &[(&str, &str, &str, bool)] = &[
     ("makespan", "all done after", "最大完工时间", true),
     ("throughput", "tasks done a second", "每秒完成的任务", false),
@@ -121,7 +121,7 @@ const NAMES: &[(&str, &str, &str, bool)] = &[
     ("time_to_ready", "time until ready", "就绪用时", true),
 ];
 
-/// Which of many tasks a figure is about.
+/// The display names of the statistics over tasks.
 const STATS: &[Translation] = &[
     ("mean", "mean", "平均"),
     ("p50", "median of the", "中位"),
@@ -131,46 +131,47 @@ const STATS: &[Translation] = &[
     ("max", "longest", "最长"),
 ];
 
-type Name = (&'static str, &'static str, &'static str, bool);
+/// The last one or two segments of a metric's key, its English and Chinese names, and whether its unit is seconds.
+/*>>MetricName*/ type Name = (&'static str, &'static str, &'static str, bool);
 
-/// The line of a figure, its statistic, and whose figure it is.
-fn parse_metric(figure: &str) -> Option<(&'static Name, Option<&'static Translation>, &str)> {
-    let known = |name: &str| NAMES.iter().find(|line| line.0 == name);
-    if let Some(line) = known(figure) {
-        return Some((line, None, ""));
+/// Splits a metric's key into its entry in `NAMES`, its statistic and its owner, such as a task class or worker.
+fn parse_metric(metric: &str) -> Option<(&'static Name, Option<&'static Translation>, &str)> {
+    let lookup = |name: &str| NAMES.iter().find(|entry| entry.0 == name);
+    if let Some(entry) = lookup(metric) {
+        return Some((entry, None, ""));
     }
-    let (above, last) = figure.rsplit_once('.')?;
-    let (line, stat, owner) = match STATS.iter().find(|stat| stat.0 == last) {
+    let (prefix, last) = metric.rsplit_once('.')?;
+    let (entry, stat, owner) = match STATS.iter().find(|stat| stat.0 == last) {
         Some(stat) => {
-            let (owner, name) = above.rsplit_once('.')?;
-            (known(name)?, Some(stat), owner)
+            let (owner, name) = prefix.rsplit_once('.')?;
+            (lookup(name)?, Some(stat), owner)
         }
-        None if above.starts_with("layers.") && last == "failed" => (known("clients.failed")?, None, above),
-        None => (known(last)?, None, above),
+        None if prefix.starts_with("layers.") && last == "failed" => (lookup("clients.failed")?, None, prefix),
+        None => (lookup(last)?, None, prefix),
     };
     let owner = owner.split_once('.').map_or("", |(_, owner)| owner);
-    Some((line, stat, owner))
+    Some((entry, stat, owner))
 }
 
-/// What a figure is called; `None` for a sentence, which says itself what it means.
-pub fn metric_name(figure: &str, lang: Lang) -> Option<String> {
-    let (line, stat, owner) = parse_metric(figure)?;
-    let said = lang.pick(line.1, line.2);
-    let said = match stat {
-        Some(stat) if lang == Lang::Zh => format!("{}{said}", stat.2),
-        Some(stat) => format!("{} {said}", stat.1),
-        None => said.to_owned(),
+/// Returns a metric's display name, or `None` for a predicate, which is self-explanatory.
+pub fn metric_name(metric: &str, lang: Lang) -> Option<String> {
+    let (&(_, english, chinese, _), stat, owner) = parse_metric(metric)?;
+    let name = lang.pick(english, chinese);
+    let name = match stat {
+        Some((_, _, prefix)) if lang == Lang::Zh => format!("{prefix}{name}"),
+        Some((_, prefix, _)) => format!("{prefix} {name}"),
+        None => name.to_owned(),
     };
     Some(match (owner.is_empty(), lang) {
-        (true, _) => said,
-        (false, Lang::En) => format!("{owner}: {said}"),
-        (false, Lang::Zh) => format!("{owner}：{said}"),
+        (true, _) => name,
+        (false, Lang::En) => format!("{owner}: {name}"),
+        (false, Lang::Zh) => format!("{owner}：{name}"),
     })
 }
 
-/// A figure's value with its unit. Sentences are true or false.
-pub fn value_text(figure: &str, value: f64, lang: Lang) -> String {
-    match parse_metric(figure) {
+/// Formats a metric's value with its unit, or a predicate's value as true or false.
+pub fn value_text(metric: &str, value: f64, lang: Lang) -> String {
+    match parse_metric(metric) {
         None => lang.pick(if value > 0.0 { "true" } else { "false" }, if value > 0.0 { "真" } else { "假" }).to_owned(),
         Some(((.., true), ..)) if value < 0.0 => format!("−{}", format_seconds(-value)).replace(' ', "\u{a0}"),
         Some(((.., true), ..)) => format_seconds(value).replace(' ', "\u{a0}"),
@@ -178,14 +179,14 @@ pub fn value_text(figure: &str, value: f64, lang: Lang) -> String {
     }
 }
 
-/// What a claim expects.
-pub fn bounds_text(figure: &str, bounds: Bounds, lang: Lang) -> String {
-    let said = |value| value_text(figure, value, lang);
+/// Formats the range that a claim expects.
+pub fn bounds_text(metric: &str, bounds: Bounds, lang: Lang) -> String {
+    let format_bound = |value| value_text(metric, value, lang);
     match (bounds.min, bounds.max) {
-        (Some(min), Some(max)) if said(min) == said(max) => said(min),
-        (Some(min), Some(max)) => format!("{} – {}", said(min), said(max)),
-        (Some(min), None) => format!("≥ {}", said(min)),
-        (None, Some(max)) => format!("≤ {}", said(max)),
+        (Some(min), Some(max)) if format_bound(min) == format_bound(max) => format_bound(min),
+        (Some(min), Some(max)) => format!("{} – {}", format_bound(min), format_bound(max)),
+        (Some(min), None) => format!("≥ {}", format_bound(min)),
+        (None, Some(max)) => format!("≤ {}", format_bound(max)),
         (None, None) => String::new(),
     }
 }
@@ -198,18 +199,18 @@ mod tests {
     use switchyard::scenario::FIGURES;
 
     #[test]
-    fn every_figure_of_a_claim_has_a_name_or_is_a_sentence() {
+    fn every_claimed_metric_has_a_name_or_is_a_predicate() {
         let claimed = builtin::SCENARIOS.iter().filter_map(|(key, _)| builtin::scenario(key));
         let claimed: Vec<_> = claimed.flat_map(|scenario| scenario.expect.into_keys()).collect();
-        for figure in FIGURES.iter().copied().chain(claimed.iter().map(String::as_str)) {
-            let named = metric_name(figure, Lang::Zh).is_some() && metric_name(figure, Lang::En).is_some();
-            assert!(named || Predicate::parse(figure).is_ok(), "{figure} has no name");
+        for metric in FIGURES.iter().copied().chain(claimed.iter().map(String::as_str)) {
+            let named = metric_name(metric, Lang::Zh).is_some() && metric_name(metric, Lang::En).is_some();
+            assert!(named || Predicate::parse(metric).is_ok(), "{metric} has no name");
         }
     }
 
     #[test]
-    fn figures_are_named_and_written_with_their_units() {
-        let name = |figure: &str| [Lang::En, Lang::Zh].map(|lang| metric_name(figure, lang).unwrap());
+    fn metrics_are_named_and_formatted_with_units() {
+        let name = |metric: &str| [Lang::En, Lang::Zh].map(|lang| metric_name(metric, lang).unwrap());
         assert_eq!(name("all.wait.mean"), ["mean wait", "平均等待时间"]);
         assert_eq!(
             name("classes.web.turnaround.p99"),
@@ -217,7 +218,7 @@ mod tests {
         );
         assert_eq!(name("workers.w4.utilisation"), ["w4: share of time busy", "w4：利用率"]);
         assert_eq!(metric_name("two leaders", Lang::En), None);
-        let text = |figure: &str, value| value_text(figure, value, Lang::En);
+        let text = |metric: &str, value| value_text(metric, value, Lang::En);
         assert_eq!(
             [text("makespan", 30.0), text("tally.moved", 240.0), text("two leaders", 0.0)],
             ["30\u{a0}s", "240", "false"]

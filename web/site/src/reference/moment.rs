@@ -1,4 +1,4 @@
-//! The moment of a run at which a still says most: late, with a past to look back on, and with much going on.
+//! Chooses the most informative time for a static image of a run: late enough to have some history, and with plenty of activity.
 
 use anyhow::Result;
 use switchyard::clock::{Duration, Time};
@@ -6,35 +6,35 @@ use switchyard::scenario::Scenario;
 use switchyard::view::{Health, View};
 use switchyard::world::World;
 
-/// How many moments are looked at.
+/// Number of intervals into which the run is divided for sampling.
 const SAMPLE_COUNT: u64 = 60;
-/// The latest moment that is looked at: a reader who starts there should not wait for what came before.
+/// The latest time sampled, so that a reader who starts there need not wait long for the earlier part to be simulated.
 const LATEST: Duration = Duration::from_secs(60);
-/// More of one kind than this tell no more.
+/// Maximum contribution of one kind of activity, beyond which a picture is no more informative.
 const ACTIVITY_CAP: u64 = 12;
 
-/// The latest of the moments at which at least two thirds of the most is going on that ever is.
+/// Returns the latest sampled time whose activity is at least two thirds of the peak.
 ///
 /// # Errors
-/// The scenario does not run.
+/// Returns an error if the scenario cannot be run.
 pub fn busy_time(scenario: &Scenario) -> Result<Time> {
-    let mut whole = World::new(scenario)?;
-    // Units fail once in days, and days without tasks take no time to run.
-    whole.run(if scenario.redundancy.is_some() { Time::NEVER } else { Time::ZERO + LATEST }, &mut ());
-    let step = whole.now().0.max(SAMPLE_COUNT) / SAMPLE_COUNT;
+    let mut full_run = World::new(scenario)?;
+    // Redundant units fail only every few days, and days without tasks are cheap to simulate.
+    full_run.run(if scenario.redundancy.is_some() { Time::NEVER } else { Time::ZERO + LATEST }, &mut ());
+    let step = full_run.now().0.max(SAMPLE_COUNT) / SAMPLE_COUNT;
     let mut world = World::new(scenario)?;
-    let mut seen = Vec::new();
-    for look in 1..SAMPLE_COUNT {
-        let at = Time(look * step);
+    let mut samples = Vec::new();
+    for sample in 1..SAMPLE_COUNT {
+        let at = Time(sample * step);
         world.run(at, &mut ());
-        seen.push((at, activity(&world.view())));
+        samples.push((at, activity(&world.view())));
     }
-    let most = seen.iter().map(|(_, much)| *much).max().unwrap_or_default();
-    let late = seen.iter().rev().find(|(_, much)| *much * 3 >= most * 2);
-    Ok(late.map_or(Time::ZERO, |(at, _)| round_to_ms(*at)))
+    let peak = samples.iter().map(|(_, score)| *score).max().unwrap_or_default();
+    let latest = samples.iter().rev().find(|(_, score)| *score * 3 >= peak * 2);
+    Ok(latest.map_or(Time::ZERO, |(at, _)| round_to_ms(*at)))
 }
 
-/// How much there is to see.
+/// Scores the visible activity: tasks, messages and, in availability scenarios, crashed workers.
 fn activity(view: &View) -> u64 {
     let tally = &view.tally;
     let down =
@@ -45,7 +45,7 @@ fn activity(view: &View) -> u64 {
         + (view.messages.len() as u64).min(ACTIVITY_CAP)
 }
 
-/// To the millisecond, as moments are written.
+/// Rounds down to whole milliseconds, the precision at which times are written.
 fn round_to_ms(at: Time) -> Time {
     Time(at.0 / 1_000 * 1_000)
 }

@@ -1,4 +1,4 @@
-//! A policy's page as Markdown, with a figure that the book fills in; and the table of a family.
+//! Generates the Markdown of a policy's reference page and the table of a policy family. Figures are expanded later by the book.
 
 use super::lessons::Lessons;
 use super::metrics::{bounds_text, metric_name, value_text};
@@ -20,15 +20,15 @@ use switchyard::scenario::Scenario;
 use switchyard::session::Session;
 use switchyard_picture::text::{Lang, param_help, param_name, scenario_summary, scenario_title};
 
-/// What stands above a policy.
+/// The family that a policy belongs to.
 pub struct FamilyInfo<'a> {
-    /// What its family is called.
+    /// The family's display name.
     pub family: &'a str,
-    /// All of the family.
+    /// All policies of the family.
     pub policies: &'a [Policy],
 }
 
-/// A policy with the scenario that shows it, in a language.
+/// The inputs for one page: a policy, its demo scenario and the language.
 struct Page<'a> {
     policy: &'a Policy,
     family_info: &'a FamilyInfo<'a>,
@@ -38,10 +38,10 @@ struct Page<'a> {
     scenario: Scenario,
 }
 
-/// The page.
+/// Returns the Markdown of the reference page for `policy`.
 ///
 /// # Errors
-/// No scenario shows it, or that does not run.
+/// Returns an error if the policy has no demo scenario or that scenario cannot be run.
 pub fn markdown(
     policy: &Policy,
     family_info: &FamilyInfo<'_>,
@@ -65,7 +65,7 @@ pub fn markdown(
     .join("\n"))
 }
 
-/// A family's policies, each with what it does.
+/// Returns an HTML table of `policies` with their summaries.
 pub fn table(policies: &[Policy], lang: Lang) -> String {
     let head = [lang.pick("Policy", "策略"), lang.pick("What it does", "做什么")];
     let row = |policy: &Policy| {
@@ -87,7 +87,7 @@ impl Page<'_> {
         self.family_info.policies.iter().find(|policy| policy.key == key)
     }
 
-    /// What it is, at a glance.
+    /// Renders the overview table: family, key, source and related lessons.
     fn facts(&self, lessons: &Lessons) -> String {
         let Policy { family, key, path, source, .. } = self.policy;
         let mut rows = vec![
@@ -104,20 +104,20 @@ impl Page<'_> {
         let link = |lesson: &super::lessons::Lesson| {
             format!("<a href=\"[[root]]learn/{folder}/{}\">{}</a>", lesson.file, escaped(&lesson.title))
         };
-        let used: Vec<_> = lessons.using_policy(self.policy).map(link).collect();
-        if !used.is_empty() {
-            rows.push((self.translate("Lessons", "课程"), used.join("<br>")));
+        let lesson_links: Vec<_> = lessons.using_policy(self.policy).map(link).collect();
+        if !lesson_links.is_empty() {
+            rows.push((self.translate("Lessons", "课程"), lesson_links.join("<br>")));
         }
         let row = |(name, value): &(&str, String)| format!("<tr><th scope=\"row\">{name}</th><td>{value}</td></tr>");
         format!("<table class=\"facts\"><tbody>{}</tbody></table>\n", rows.iter().map(row).collect::<String>())
     }
 
-    /// The run that shows it.
+    /// Returns the figure element for the demo scenario.
     fn figure(&self) -> Result<String> {
         let at = busy_time(&self.scenario)?;
         let mut session = Session::new(self.scenario.clone())?;
         session.seek(at);
-        // A placement by rules that filter and score is told by its funnel.
+        // Placement that filters and scores nodes is best shown by the funnel view.
         let views = match self.policy.views() {
             _ if session.funnels().next().is_some() => "stage funnel",
             "stage lanes" if self.scenario.control.is_none() || !self.scenario.compared().is_empty() => "stage",
@@ -134,12 +134,12 @@ impl Page<'_> {
         ))
     }
 
-    /// The figures that its scenario makes claims about, and the same under the policies beside it.
+    /// Renders the scenario's claimed metrics under this policy and under its neighbours in the family.
     fn comparison(&self) -> Result<String> {
-        let own = outcome(&self.scenario, &[]).context("the scenario runs")?;
+        let policy_claims = outcome(&self.scenario, &[]).context("the scenario runs")?;
         let others: Vec<_> = self.policy.neighbours.iter().filter_map(|key| self.find(key)).collect();
-        let found = others.iter().map(|other| outcome(&self.scenario, &[(other.path, other.key)]));
-        let found: Vec<Option<Vec<Claim>>> = found.collect();
+        let neighbour_claims = others.iter().map(|other| outcome(&self.scenario, &[(other.path, other.key)]));
+        let neighbour_claims: Vec<Option<Vec<Claim>>> = neighbour_claims.collect();
         let names = others.iter().map(|other| format!("<a href=\"{}\">{}</a>", other.file(), other.name));
         let head = [
             self.translate("Metric", "指标").to_owned(),
@@ -151,17 +151,17 @@ impl Page<'_> {
             let name = metric_name(&claim.name, self.lang).map(|name| escaped(&name));
             let name = name.unwrap_or_else(|| format!("<code>{}</code>", escaped(&claim.name)));
             let expected = bounds_text(&claim.name, claim.bounds, self.lang);
-            let under = found.iter().map(|claims| {
+            let neighbour_cells = neighbour_claims.iter().map(|claims| {
                 let claim = claims.as_ref().and_then(|claims| claims.iter().find(|other| other.name == claim.name));
                 claim.map_or_else(
                     || format!("<td>{}</td>", self.translate("does not apply", "不适用")),
                     |claim| self.cell(claim),
                 )
             });
-            let under: String = under.collect();
-            format!("<tr><th scope=\"row\">{name}</th><td>{expected}</td>{}{under}</tr>", self.cell(claim))
+            let neighbour_cells: String = neighbour_cells.collect();
+            format!("<tr><th scope=\"row\">{name}</th><td>{expected}</td>{}{neighbour_cells}</tr>", self.cell(claim))
         };
-        let rows: String = own.iter().map(row).collect();
+        let rows: String = policy_claims.iter().map(row).collect();
         let [title, text] = [
             self.translate("What the run comes to", "运行的结果"),
             self.translate(
@@ -174,14 +174,14 @@ impl Page<'_> {
         ))
     }
 
-    /// A measured value, marked when it is not as claimed.
+    /// Renders a table cell with the measured value, marked if the claim is not met.
     fn cell(&self, claim: &Claim) -> String {
         let text = claim.value.map_or_else(|| "–".to_owned(), |value| value_text(&claim.name, value, self.lang));
         if claim.is_met() {
             format!("<td>{text}</td>")
         } else {
-            let said = self.translate("not as claimed", "不符合断言");
-            format!("<td class=\"off\">{text} <span role=\"img\" aria-label=\"{said}\">✗</span></td>")
+            let label = self.translate("not as claimed", "不符合断言");
+            format!("<td class=\"off\">{text} <span role=\"img\" aria-label=\"{label}\">✗</span></td>")
         }
     }
 
@@ -216,7 +216,7 @@ impl Page<'_> {
         )
     }
 
-    /// How a scenario and the command line choose it, and a race against those beside it.
+    /// Renders how to select the policy in a scenario and on the command line, and a link to a race against its neighbours.
     fn usage(&self) -> Result<String> {
         let mut out = format!(
             "## {}\n\n{}\n\n```yaml\n{}```\n\n{}\n\n```sh\nswitchyard run {}\n",
@@ -239,33 +239,33 @@ impl Page<'_> {
         out += "```\n";
         if lanes.len() > 1 {
             let link = race_link(&self.scenario, path, &lanes)?;
-            let said = self.translate("Race it against those beside it in the playground", "在演练场里与前后策略竞赛");
-            out += &format!("\n<p class=\"race\"><a href=\"{PLAYGROUND}#{link}\">{said}</a></p>\n");
+            let label = self.translate("Race it against those beside it in the playground", "在演练场里与前后策略竞赛");
+            out += &format!("\n<p class=\"race\"><a href=\"{PLAYGROUND}#{link}\">{label}</a></p>\n");
         }
         Ok(out)
     }
 
-    /// The keys that can race under this scenario, its own first.
+    /// Returns the keys of this policy and then its neighbours, limited to those that can race in the demo scenario.
     fn lanes(&self) -> Vec<&'static str> {
         let keys: Vec<_> = std::iter::once(self.policy.key).chain(self.policy.neighbours.iter().copied()).collect();
-        let fits = |key: &&str| {
+        let can_race = |key: &&str| {
             self.policy.path.starts_with("policies.") && self.scenario.with(&[(self.policy.path, key)]).is_ok()
         };
-        keys.into_iter().filter(fits).collect()
+        keys.into_iter().filter(can_race).collect()
     }
 
     fn neighbours(&self) -> String {
         let line = |policy: &Policy| format!("- [{}]({}.md): {}\n", policy.name, policy.stem(), policy.summary);
         let lines: String = self.policy.neighbours.iter().filter_map(|key| self.find(key)).map(line).collect();
-        let all = format!("- [{}]({}.md)\n", self.family_info.family, self.policy.family);
-        format!("## {}\n\n{lines}{all}", self.translate("Beside it", "相邻的策略"))
+        let family_link = format!("- [{}]({}.md)\n", self.family_info.family, self.policy.family);
+        format!("## {}\n\n{lines}{family_link}", self.translate("Beside it", "相邻的策略"))
     }
 }
 
-/// The link to a race of these policies.
+/// Returns the encoded link to a race of the policies `keys`.
 ///
 /// # Errors
-/// One does not fit the scenario.
+/// Returns an error if a policy is not valid for the scenario.
 fn race_link(scenario: &Scenario, path: &str, keys: &[&str]) -> Result<String> {
     let setting = |key: &&str| Setting { name: (*key).to_owned(), sets: vec![(path.to_owned(), (*key).to_owned())] };
     let lanes = race::lanes(scenario, &keys.iter().map(setting).collect::<Vec<_>>())?;
@@ -273,20 +273,20 @@ fn race_link(scenario: &Scenario, path: &str, keys: &[&str]) -> Result<String> {
     Ok(Link { lanes, ..Link::to(scenario.clone()) }.encode())
 }
 
-/// How a scenario chooses a policy, with all its parameters.
-pub fn snippet(policy: &Policy, shown: &Scenario) -> String {
+/// Returns the scenario YAML that selects `policy`, with all its parameters.
+pub fn snippet(policy: &Policy, demo: &Scenario) -> String {
     let mut out = String::new();
     let mut path: Vec<&str> = policy.path.split('.').collect();
-    // Spares stand by for units that fail.
-    if let Some(units) = &shown.redundancy {
+    // Standby policies need a `redundancy` section with units that fail.
+    if let Some(units) = &demo.redundancy {
         out += &format!("redundancy: {{needed: 1, mttf: {}, repair: {}}}\n", units.mttf, units.repair);
     }
-    // What needs tasks to wait in one place says so.
-    let early = shown.with(&[("policies.binding", "early"), (policy.path, policy.key)]);
-    let needs = if early.is_err() && shown.check().is_ok() { "  binding: late\n" } else { "" };
+    // Policies that need a central queue also need late binding.
+    let early = demo.with(&[("policies.binding", "early"), (policy.path, policy.key)]);
+    let binding_line = if early.is_err() && demo.check().is_ok() { "  binding: late\n" } else { "" };
     let last = path.pop().unwrap_or_default();
     for part in &path {
-        out += &format!("{part}:\n{needs}");
+        out += &format!("{part}:\n{binding_line}");
     }
     let indent = "  ".repeat(path.len());
     match &policy.value {
@@ -301,7 +301,7 @@ pub fn snippet(policy: &Policy, shown: &Scenario) -> String {
     out
 }
 
-/// A value as YAML has it on one line.
+/// Formats `value` as single-line YAML.
 fn inline_yaml(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
@@ -318,7 +318,7 @@ fn default_text(kind: ParamKind, lang: Lang) -> String {
     }
 }
 
-/// What values a parameter takes.
+/// Describes the values that a parameter accepts.
 pub fn describe_range(kind: ParamKind, lang: Lang) -> String {
     if lang == Lang::En {
         return kind.to_string();

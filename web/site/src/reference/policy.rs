@@ -1,4 +1,4 @@
-//! A policy as the reference needs it: an entry of any family's table without the family's type.
+//! A type-erased description of a policy of any family, for use in the reference.
 
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -22,13 +22,13 @@ use switchyard_picture::text::{Lang, policy_name, policy_summary};
 
 /// A family of policies.
 pub struct Family {
-    /// As `switchyard list` spells it.
+    /// The family's name, as printed by `switchyard list`.
     pub name: &'static str,
-    /// Its policies in a language, in the order of the table.
+    /// Returns the family's policies in a language, in table order.
     pub policies: fn(Lang) -> Vec<Policy>,
-    /// The views that tell most about it.
+    /// The figure views that best illustrate the family.
     pub views: &'static str,
-    /// The scenarios that show its policies, by their keys.
+    /// Returns the demo scenario of each policy, by policy key.
     demo_scenarios: fn() -> BTreeMap<&'static str, &'static str>,
 }
 
@@ -51,55 +51,55 @@ const fn family<F: Slot>(views: &'static str) -> Family {
     Family { name: F::NAME, policies: policies::<F>, views, demo_scenarios: find_demo_scenarios::<F> }
 }
 
-/// A policy, with what a page says of it.
+/// A policy and the details shown on its reference page.
 #[derive(Clone, Debug)]
 pub struct Policy {
-    /// Its family.
+    /// The name of the policy's family.
     pub family: &'static str,
-    /// Where scenarios choose it.
+    /// The path of the scenario field that selects the policy.
     pub path: &'static str,
-    /// How scenarios spell it.
+    /// The key that selects the policy in a scenario.
     pub key: &'static str,
-    /// What it is called.
+    /// The localised display name.
     pub name: String,
-    /// One sentence.
+    /// A one-sentence description.
     pub summary: &'static str,
-    /// Where it comes from; empty for what has no author.
+    /// The citation for the policy, or empty if it has no author.
     pub source: &'static str,
-    /// What can be set.
+    /// The policy's parameters.
     pub params: &'static [Param],
-    /// The same as a scenario writes it, every parameter with its default.
+    /// The policy as written in a scenario, with every parameter at its default.
     pub value: Value,
-    /// The keys of those beside it in the table.
+    /// The keys of the adjacent policies in the family's table.
     pub neighbours: Vec<&'static str>,
-    /// True for the first of the table, which scenarios have that choose none.
+    /// Whether this is the family's first policy, which scenarios use by default.
     pub is_default: bool,
 }
 
 impl Policy {
-    /// The name of its page's file without the ending.
+    /// Returns the file name of the policy's page without the extension.
     pub fn stem(&self) -> String {
         format!("{}-{}", self.family, self.key)
     }
 
-    /// The file of its page.
+    /// Returns the file name of the policy's page.
     pub fn file(&self) -> String {
         format!("{}.html", self.stem())
     }
 
-    /// The built-in scenario that shows it.
+    /// Returns the key of the built-in scenario that demonstrates the policy.
     pub fn demo_scenario(&self) -> Option<&'static str> {
         DEMO_SCENARIOS.get(&(self.family, self.key)).copied()
     }
 
-    /// The views that tell most about it.
+    /// Returns the figure views that best illustrate the policy.
     pub fn views(&self) -> &'static str {
         FAMILIES.iter().find(|family| family.name == self.family).map_or("stage", |family| family.views)
     }
 }
 
 fn policies<F: Slot>(lang: Lang) -> Vec<Policy> {
-    let policy = |(place, entry): (usize, &'static switchyard::policy::Entry<F::Object>)| Policy {
+    let policy = |(index, entry): (usize, &'static switchyard::policy::Entry<F::Object>)| Policy {
         family: F::NAME,
         path: F::PATH,
         key: entry.key,
@@ -108,29 +108,29 @@ fn policies<F: Slot>(lang: Lang) -> Vec<Policy> {
         source: entry.source,
         params: entry.params,
         value: Chosen::<F>::new(entry.key).and_then(|policy| serde_json::to_value(policy).ok()).unwrap_or_default(),
-        neighbours: beside::<F>(place).map(|entry| entry.key).collect(),
-        is_default: place == 0,
+        neighbours: beside::<F>(index).map(|entry| entry.key).collect(),
+        is_default: index == 0,
     };
     F::TABLE.iter().enumerate().map(policy).collect()
 }
 
-/// Found once: it takes hundreds of runs.
+/// The demo scenario for each family and policy key. Computed once, because the search takes hundreds of runs.
 static DEMO_SCENARIOS: LazyLock<BTreeMap<(&'static str, &'static str), &'static str>> = LazyLock::new(|| {
-    let of = |family: &Family| {
+    let family_demos = |family: &Family| {
         let name = family.name;
         (family.demo_scenarios)().into_iter().map(move |(key, scenario)| ((name, key), scenario))
     };
-    FAMILIES.iter().flat_map(of).collect()
+    FAMILIES.iter().flat_map(family_demos).collect()
 });
 
 fn find_demo_scenarios<F: Slot>() -> BTreeMap<&'static str, &'static str> {
-    let scenario = |place: usize| {
+    let scenario = |index: usize| {
         let names = SCENARIOS.iter().map(|(name, _)| *name);
-        Some((F::TABLE[place].key, shown::<F>(place, names)?))
+        Some((F::TABLE[index].key, shown::<F>(index, names)?))
     };
     // A thread for each policy keeps all cores busy.
     thread::scope(|scope| {
-        let found: Vec<_> = (0..F::TABLE.len()).map(|place| scope.spawn(move || scenario(place))).collect();
-        found.into_iter().filter_map(|found| found.join().expect("runs end without a panic")).collect()
+        let handles: Vec<_> = (0..F::TABLE.len()).map(|index| scope.spawn(move || scenario(index))).collect();
+        handles.into_iter().filter_map(|handle| handle.join().expect("runs end without a panic")).collect()
     })
 }

@@ -1,4 +1,4 @@
-//! What the page of a protocol has beyond that of a policy: its words, and its mistakes with a run for each.
+//! Additional sections on a consensus protocol's page: its terminology and costs, and its faulty variants with an example run for each.
 
 use crate::learn::element::escaped;
 use crate::learn::figure::PLAYGROUND;
@@ -9,22 +9,22 @@ use switchyard::link;
 use switchyard::scenario::Scenario;
 use switchyard_picture::text::{Lang, Text, phrase};
 
-/// The sections as Markdown; none for a key that is no protocol's.
+/// Returns the sections as Markdown, or an empty string if `key` is not a protocol.
 ///
 /// # Errors
-/// The example of a mistake does not read.
+/// Returns an error if the example scenario of a faulty variant cannot be parsed.
 pub fn sections(key: &str, lang: Lang) -> Result<String> {
     let Some(profile) = profile(key) else { return Ok(String::new()) };
-    let said = |english| escaped(phrase(lang, english));
+    let translate = |english| escaped(phrase(lang, english));
     let row =
-        |(question, answer)| format!("<tr><th scope=\"row\">{}</th><td>{}</td></tr>", said(question), said(answer));
+        |(question, answer)| format!("<tr><th scope=\"row\">{}</th><td>{}</td></tr>", translate(question), translate(answer));
     let rows: String = ROSETTA.into_iter().zip(profile.rosetta).map(row).collect();
     let item = |rule: &BrokenRule| {
         let link = link::encode(&Scenario::parse(rule.example)?, &[], Time::ZERO, None);
-        Ok(format!("- `{}`: <a href=\"{PLAYGROUND}#{link}\">{}</a>\n", rule.key, said(rule.question)))
+        Ok(format!("- `{}`: <a href=\"{PLAYGROUND}#{link}\">{}</a>\n", rule.key, translate(rule.question)))
     };
     let items = profile.mistakes.iter().map(item).collect::<Result<String>>()?;
-    let words = lang.pick("Words and costs", "术语与代价");
-    let mistakes = lang.translate(Text::BreakRule);
-    Ok(format!("## {words}\n\n<table class=\"facts\"><tbody>{rows}</tbody></table>\n\n## {mistakes}\n\n{items}"))
+    let terms_heading = lang.pick("Words and costs", "术语与代价");
+    let mistakes_heading = lang.translate(Text::BreakRule);
+    Ok(format!("## {terms_heading}\n\n<table class=\"facts\"><tbody>{rows}</tbody></table>\n\n## {mistakes_heading}\n\n{items}"))
 }

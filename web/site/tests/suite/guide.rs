@@ -1,4 +1,4 @@
-//! The guide names everything that figures take and say, as their sources have it, in both languages.
+//! Checks that the teacher's guide documents the whole API of embedded figures, in both languages and in agreement with the source code.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -19,19 +19,19 @@ fn chapter(folder: &str, key: &str) -> String {
     source(&format!("guide/{folder}/{key}.md"))
 }
 
-/// What stands between quotes after each `opening` in a text.
+/// Returns the text between each occurrence of `opening` and the next double quote.
 fn quoted<'a>(text: &'a str, opening: &str) -> BTreeSet<&'a str> {
     text.split(opening).skip(1).filter_map(|rest| rest.split('"').next()).collect()
 }
 
-/// What stands in backticks at the beginnings of the rows of tables, up to a bracket.
+/// Returns the code spans in the first column of Markdown tables, each cut at its first parenthesis.
 fn rows(text: &str) -> BTreeSet<&str> {
     let cells = text.lines().filter_map(|line| line.strip_prefix("| ")?.split(" | ").next());
     let codes = cells.flat_map(|cell| cell.split('`').skip(1).step_by(2));
     codes.map(|code| code.split('(').next().unwrap_or(code)).collect()
 }
 
-/// The attributes, methods and events of the element, from its script.
+/// Extracts the attributes, methods and events of the figure element from its script.
 fn element() -> [BTreeSet<String>; 3] {
     let script = source("scripts/figure.js");
     let (_, observed) = script.split_once("static observedAttributes = [").expect("it says what it observes");
@@ -49,8 +49,8 @@ fn element() -> [BTreeSet<String>; 3] {
         let line = line.strip_prefix("  ")?;
         let line = line.strip_prefix("async ").unwrap_or(line);
         let name = line.split_once('(')?.0;
-        let own = !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_lowercase());
-        own.then(|| name.to_owned())
+        let is_public_method = !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_lowercase());
+        is_public_method.then(|| name.to_owned())
     };
     let methods = script.lines().filter_map(name).collect();
     let events =
@@ -59,7 +59,7 @@ fn element() -> [BTreeSet<String>; 3] {
 }
 
 #[test]
-fn every_attribute_method_and_event_of_the_element_is_in_the_tables_and_nothing_else() {
+fn guide_tables_match_the_element_api() {
     let [attributes, methods, events] = element();
     assert!(attributes.len() == 12, "{attributes:?} {methods:?} {events:?}");
     assert!(methods.len() == 8, "{attributes:?} {methods:?} {events:?}");
@@ -74,28 +74,28 @@ fn every_attribute_method_and_event_of_the_element_is_in_the_tables_and_nothing_
 }
 
 #[test]
-fn every_parameter_of_the_frame_is_named() {
+fn every_iframe_parameter_is_documented() {
     let embed = source("../web/picture/src/embed.rs");
-    let (read, _) = embed.split_once("pub fn open").expect("it is read before it is opened");
-    let asked: BTreeSet<_> =
-        ["value(\"", "is(\"", "one_of(\""].into_iter().flat_map(|call| quoted(read, call)).collect();
-    assert_eq!(asked.len(), 9, "{asked:?}");
+    let (parser_source, _) = embed.split_once("pub fn open").expect("it is read before it is opened");
+    let parameters: BTreeSet<_> =
+        ["value(\"", "is(\"", "one_of(\""].into_iter().flat_map(|call| quoted(parser_source, call)).collect();
+    assert_eq!(parameters.len(), 9, "{parameters:?}");
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");
         let (_, frame) = text.split_once("`embed/`").expect("the frame's page");
         let (sentence, _) = frame.split_once("\n\n").expect("a paragraph");
-        let named: BTreeSet<_> = sentence.split('`').collect();
-        for name in &asked {
-            assert!(named.contains(name), "{folder}: {name}");
+        let documented: BTreeSet<_> = sentence.split('`').collect();
+        for name in &parameters {
+            assert!(documented.contains(name), "{folder}: {name}");
         }
     }
 }
 
 #[test]
-fn every_order_and_every_message_is_named_with_its_fields() {
+fn every_host_command_and_message_is_documented_with_its_fields() {
     let expected = parse_command("fly", "").unwrap_err();
     let (_, verbs) = expected.split_once("expected ").expect("an unknown order is answered with those there are");
-    let said = [
+    let sources = [
         "../web/src/app/embedding.rs",
         "../web/src/app/script.rs",
         "../web/src/shell/keyboard.rs",
@@ -104,51 +104,51 @@ fn every_order_and_every_message_is_named_with_its_fields() {
     ]
     .map(source)
     .concat();
-    let told = quoted(&said, "(\"event\", \"").union(&quoted(&said, "event: \"")).copied().collect::<BTreeSet<_>>();
-    assert_eq!(told, BTreeSet::from(["error", "event", "height", "key", "progress", "ready", "solved"]));
+    let events = quoted(&sources, "(\"event\", \"").union(&quoted(&sources, "event: \"")).copied().collect::<BTreeSet<_>>();
+    assert_eq!(events, BTreeSet::from(["error", "event", "height", "key", "progress", "ready", "solved"]));
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");
         for verb in verbs.replace(" or ", ", ").split(", ") {
             assert!(text.contains(&format!("`{verb}`")), "{folder}: {verb}");
         }
         let messages: Vec<_> = rows(&text).into_iter().filter(|row| row.starts_with("{switchyard: 1")).collect();
-        for event in &told {
+        for event in &events {
             let message = messages.iter().find(|message| message.contains(&format!("event: \"{event}\"")));
             let message = message.unwrap_or_else(|| panic!("{folder}: {event}"));
             let (_, fields) = message.split_once(&format!("\"{event}\", ")).expect("a message has fields");
             for field in fields.trim_end_matches('}').split(", ") {
-                let there = said.contains(&format!("(\"{field}\","))
-                    || [":", " }"].iter().any(|end| said.contains(&format!(" {field}{end}")));
-                assert!(there, "{folder}: {event} has no {field}");
+                let is_sent = sources.contains(&format!("(\"{field}\","))
+                    || [":", " }"].iter().any(|end| sources.contains(&format!(" {field}{end}")));
+                assert!(is_sent, "{folder}: {event} has no {field}");
             }
         }
-        assert_eq!(messages.len(), told.len() + 3, "{folder}: an order and two answers");
+        assert_eq!(messages.len(), events.len() + 3, "{folder}: an order and two answers");
     }
 }
 
 #[test]
-fn views_and_bounds_are_as_the_program_has_them() {
+fn documented_views_and_limits_match_the_code() {
     let script = source("scripts/figure.js");
-    let talk = source("../web/picture/src/embed/host_messages.rs");
+    let host_messages = source("../web/picture/src/embed/host_messages.rs");
     assert!(script.contains("120), 4000)"));
-    assert!(talk.contains("const EVENTS_MAX: u64 = 200;"));
+    assert!(host_messages.contains("const EVENTS_MAX: u64 = 200;"));
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");
         let row = text.lines().find(|line| line.starts_with("| `views`")).expect("a row about views");
-        let named: BTreeSet<_> = row.split('`').skip(1).step_by(2).collect();
-        let known: BTreeSet<_> = Tab::ALL
+        let documented: BTreeSet<_> = row.split('`').skip(1).step_by(2).collect();
+        let supported: BTreeSet<_> = Tab::ALL
             .iter()
             .map(|tab| tab.key())
             .chain(["subject", "main", "stage", "views", "operations", "messages"])
             .collect();
-        assert_eq!(named, known, "{folder}");
+        assert_eq!(documented, supported, "{folder}");
         for number in ["`120`", "`4000`", "`200`"] {
             assert!(text.contains(number), "{folder}: {number}");
         }
     }
 }
 
-/// The chapters of a book's Markdown in a language.
+/// Returns the path and text of each chapter in a book's language folder.
 fn markdown(book: &str, folder: &str) -> Vec<(String, String)> {
     let entries = fs::read_dir(static_folder().join(book).join(folder)).expect("a folder for each language");
     let mut files: Vec<_> = entries.map(|entry| entry.expect("a listed file").path()).collect();
@@ -159,36 +159,36 @@ fn markdown(book: &str, folder: &str) -> Vec<(String, String)> {
 
 #[test]
 fn a_digit_in_prose_comes_from_a_run_or_is_code() {
-    let mut loose = Vec::new();
+    let mut unmarked = Vec::new();
     for book in [guide::BOOK.source_folder, reference::BOOK.source_folder] {
         for (_, folder) in LANGUAGES {
             for (file, text) in markdown(book, folder) {
-                let mut open = String::new();
+                let mut open_fence = String::new();
                 for line in text.lines() {
                     let fence: String = line.chars().take_while(|c| *c == '`').collect();
-                    let code = fence.len() >= 3 || !open.is_empty();
-                    if fence.len() >= 3 && (open.is_empty() || open == fence) {
-                        open = if open.is_empty() { fence } else { String::new() };
+                    let code = fence.len() >= 3 || !open_fence.is_empty();
+                    if fence.len() >= 3 && (open_fence.is_empty() || open_fence == fence) {
+                        open_fence = if open_fence.is_empty() { fence } else { String::new() };
                     }
                     let numbered =
                         line.split_once(". ").filter(|(number, _)| number.bytes().all(|byte| byte.is_ascii_digit()));
                     let line = numbered.map_or(line, |(_, rest)| rest).split("](").next().unwrap_or_default();
-                    let is_free = code || line.starts_with('<') || line.starts_with("{{");
-                    loose.extend(
-                        (!is_free && unmarked_number(&marker::strip(line).replace("SCORM 1.2", "")).is_some())
+                    let is_exempt = code || line.starts_with('<') || line.starts_with("{{");
+                    unmarked.extend(
+                        (!is_exempt && unmarked_number(&marker::strip(line).replace("SCORM 1.2", "")).is_some())
                             .then(|| format!("{file}: {line}")),
                     );
                 }
             }
         }
     }
-    assert!(loose.is_empty(), "{}", loose.join("\n"));
+    assert!(unmarked.is_empty(), "{}", unmarked.join("\n"));
 }
 
 #[test]
-fn snippets_to_paste_have_the_form_that_editors_keep() {
+fn html_snippets_avoid_elements_that_editors_strip() {
     for (_, folder) in LANGUAGES {
-        // The chapter on figures documents the element itself, and says where it can be used.
+        // The chapter on figures is exempt: it documents the element itself and where it can be used.
         for (file, text) in
             markdown(guide::BOOK.source_folder, folder).iter().filter(|(file, _)| !file.ends_with("figure.md"))
         {
@@ -221,10 +221,10 @@ fn both_languages_have_the_same_figures_and_the_same_code() {
 }
 
 #[test]
-fn the_guides_own_scenario_is_what_it_says_and_every_chapter_is_filled() {
+fn guide_scenario_meets_its_claims_and_every_chapter_expands() {
     let runs = guide::BOOK.runs();
-    let own = runs.own_names().unwrap();
-    assert_eq!(own, ["two-cooks"]);
+    let local_names = runs.own_names().unwrap();
+    assert_eq!(local_names, ["two-cooks"]);
     for claim in runs.claims("two-cooks").unwrap() {
         assert!(claim.is_met(), "{claim}");
     }

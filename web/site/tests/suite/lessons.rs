@@ -1,4 +1,4 @@
-//! The course: every lesson keeps the standard and has its exercise, and the contents and the paths lead to all.
+//! Checks that every lesson passes the lint, has an exercise, and is linked from the table of contents and a learning path.
 //!
 //! Figures, questions and markers are run when the book is built, which `pages.rs` does.
 
@@ -11,7 +11,7 @@ use switchyard_site::learn::question::Question;
 use switchyard_site::learn::runs::RunCache;
 use switchyard_site::learn::{exercise, lessons_folder};
 
-/// The lessons of released versions, whose addresses stay.
+/// The lessons of released versions, whose URLs must not change.
 const RELEASED: [&str; 9] =
     ["queues", "starvation", "choices", "packing", "log", "election", "partition", "once", "linearizable"];
 
@@ -19,7 +19,7 @@ fn runs() -> RunCache {
     RunCache::new(lessons_folder().join("scenarios"))
 }
 
-/// The key and the title of each lesson in the contents.
+/// Returns the key and title of each lesson in the table of contents.
 fn listed(lang: Lang) -> Vec<(String, String)> {
     let book = read_chapters("learn", lang).expect("the contents can be read");
     let lessons = book
@@ -33,13 +33,13 @@ fn keys(lang: Lang) -> Vec<String> {
 }
 
 #[test]
-fn every_lesson_keeps_the_standard_in_both_languages() {
+fn every_lesson_passes_the_lint_in_both_languages() {
     let keys = keys(Lang::En);
     assert_eq!(keys.len(), 29);
     assert_eq!(&keys, &self::keys(Lang::Zh));
     assert!(RELEASED.iter().all(|key| keys.contains(&(*key).to_owned())));
-    let faults: Vec<_> = keys.iter().flat_map(|key| problems(key).unwrap()).collect();
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    let messages: Vec<_> = keys.iter().flat_map(|key| problems(key).unwrap()).collect();
+    assert!(messages.is_empty(), "{}", messages.join("\n"));
 }
 
 #[test]
@@ -48,8 +48,8 @@ fn every_lesson_has_an_exercise_that_a_script_solves_and_doing_nothing_does_not(
     for key in &keys {
         exercise::check(key).unwrap_or_else(|error| panic!("{key}: {error:#}"));
     }
-    let filed = keys.iter().filter(|key| lessons_folder().join(format!("exercises/{key}.yaml")).is_file());
-    assert_eq!(filed.collect::<Vec<_>>(), EXERCISES.iter().map(|(key, _)| key).collect::<Vec<_>>());
+    let with_exercise_file = keys.iter().filter(|key| lessons_folder().join(format!("exercises/{key}.yaml")).is_file());
+    assert_eq!(with_exercise_file.collect::<Vec<_>>(), EXERCISES.iter().map(|(key, _)| key).collect::<Vec<_>>());
 }
 
 #[test]
@@ -63,7 +63,7 @@ fn every_code_exercise_is_linked_from_its_lesson() {
 }
 
 #[test]
-fn the_lessons_own_scenarios_meet_their_claims() {
+fn lesson_scenarios_meet_their_claims() {
     let runs = runs();
     for scenario in runs.own_names().unwrap() {
         for claim in runs.claims(&scenario).unwrap() {
@@ -73,11 +73,11 @@ fn the_lessons_own_scenarios_meet_their_claims() {
 }
 
 #[test]
-fn the_contents_name_every_lesson_by_its_title_and_a_path_leads_through_it() {
+fn every_lesson_is_listed_by_title_and_on_a_learning_path() {
     for (lang, folder) in LANGUAGES {
-        let start = markdown(folder, "index").unwrap();
+        let index_page = markdown(folder, "index").unwrap();
         let paths: String =
-            start.split("<div class=\"path\">").skip(1).filter_map(|path| path.split("</div>").next()).collect();
+            index_page.split("<div class=\"path\">").skip(1).filter_map(|path| path.split("</div>").next()).collect();
         for (key, title) in listed(lang) {
             assert!(markdown(folder, &key).unwrap().starts_with(&format!("# {title}\n")), "{folder}/{key}.md: {title}");
             assert!(paths.contains(&format!("]({key}.md)")), "{folder}/index.md: no path has {key}");
@@ -87,20 +87,20 @@ fn the_contents_name_every_lesson_by_its_title_and_a_path_leads_through_it() {
 
 #[test]
 fn questions_that_a_run_does_not_decide_are_refused() {
-    let ask = |text: &str| Question::parse(text).and_then(|question| question.solve(&runs(), Lang::En));
+    let solve = |text: &str| Question::parse(text).and_then(|question| question.solve(&runs(), Lang::En));
     let question = |first: &str, second: &str| {
         format!(
             "id: q\nscenario: convoy-fcfs\nat: 2s\nask: a\nbecause: b\nchoices:\n  - {{say: a, when: {first}}}\n  - {{say: b, when: {second}}}\n"
         )
     };
-    assert_eq!(ask(&question("task P2 finished", "task P1 finished")).unwrap().correct_index, 1);
+    assert_eq!(solve(&question("task P2 finished", "task P1 finished")).unwrap().correct_index, 1);
     let cases = [
         (question("task P2 finished", "task P1 running"), "a choice is true at 2s already"),
         (question("two leaders", "tally.completed > 99"), "no choice ever comes true"),
         (question("task P9 rests", "two leaders"), "task P9 rests"),
     ];
     for (text, expected) in cases {
-        let error = format!("{:#}", ask(&text).unwrap_err());
+        let error = format!("{:#}", solve(&text).unwrap_err());
         assert!(error.contains(expected), "{error}");
     }
 }

@@ -1,4 +1,4 @@
-//! The books, and the sources that they are made of. One program: each is linked by itself, and its slow tests run side by side.
+//! Tests of the books and their sources. They form one binary, which is linked only once and runs the slow tests in parallel.
 
 mod guide;
 mod lessons;

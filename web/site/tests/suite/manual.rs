@@ -1,4 +1,4 @@
-//! The manual's pages against the schema. Its commands run in `core/tests/suite/manual.rs`; its links are checked in `pages.rs`.
+//! Checks the manual's pages against the schema. Its commands are run in `core/tests/suite/manual.rs`, and its links are checked in `pages.rs`.
 
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -6,10 +6,10 @@ use std::fs;
 use switchyard_site::manual::{BOOK, fields};
 use switchyard_site::{LANGUAGES, reference, static_folder};
 
-/// The names of all properties in `schema`, found without the generator's help.
+/// Collects the names of all properties in `schema`, independently of the page generator.
 fn properties(schema: &Value, found: &mut BTreeSet<String>) {
     found.extend(schema["properties"].as_object().into_iter().flatten().map(|(name, _)| name.clone()));
-    let members = schema.as_object().into_iter().flat_map(|map| map.iter().filter(|(rule, _)| *rule != "$defs"));
+    let members = schema.as_object().into_iter().flat_map(|map| map.iter().filter(|(keyword, _)| *keyword != "$defs"));
     let inner = members.map(|(_, inner)| inner).chain(schema.as_array().into_iter().flatten());
     inner.for_each(|inner| properties(inner, found));
 }
@@ -31,11 +31,11 @@ fn every_field_of_the_schema_has_its_entry_in_both_languages() {
                 let has_entry = match key.strip_suffix("_policy") {
                     Some(_) if name == "script" => text.contains("href=\"#Script\">script<"),
                     Some(family) => policies.iter().any(|policy| {
-                        let has_it = policy.key == name || policy.params.iter().any(|param| param.key == name);
-                        policy.family == family && has_it && text.contains(&policy.file())
+                        let has_name = policy.key == name || policy.params.iter().any(|param| param.key == name);
+                        policy.family == family && has_name && text.contains(&policy.file())
                     }),
                     None => {
-                        anchors.iter().any(|it| it.starts_with(&format!("{key}.")) && it.ends_with(&format!(".{name}")))
+                        anchors.iter().any(|anchor| anchor.starts_with(&format!("{key}.")) && anchor.ends_with(&format!(".{name}")))
                     }
                 };
                 assert!(has_entry, "{folder}: {name} of {key}");

@@ -1,4 +1,4 @@
-//! The built books: links, scripts, tags, weight and search of every page.
+//! Checks the links, scripts, tags, size and search data of every page of the built books.
 
 use miniz_oxide::deflate::compress_to_vec;
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,7 +12,7 @@ use switchyard::link;
 use switchyard_site::LANGUAGES;
 use switchyard_site::book::{self, BOOKS};
 
-/// Elements without an end.
+/// HTML elements that have no closing tag.
 const VOID: [&str; 8] = ["meta", "link", "input", "br", "hr", "img", "!doctype", "wbr"];
 
 /// The site with the books in it, built once for all tests.
@@ -22,31 +22,31 @@ static SITE: LazyLock<PathBuf> = LazyLock::new(|| {
     site
 });
 
-/// Every page with its path in the site.
+/// Returns the HTML of every page, by path.
 fn pages() -> BTreeMap<PathBuf, String> {
     let folders =
         BOOKS.iter().flat_map(|book| LANGUAGES.map(|(_, folder)| SITE.join(book.place.folder()).join(folder)));
     let files = folders.flat_map(|folder| fs::read_dir(folder).expect("a folder for each language"));
     let files = files.map(|entry| entry.expect("a listed file").path());
-    let pages = files.filter(|file| file.extension().is_some_and(|ending| ending == "html"));
+    let pages = files.filter(|file| file.extension().is_some_and(|extension| extension == "html"));
     pages.map(|file| (file.clone(), fs::read_to_string(file).expect("a page in UTF-8"))).collect()
 }
 
-/// The tags of a page: name, attributes as written, and whether it is an end.
+/// Returns each tag's name, its raw attributes, and whether it is a closing tag.
 fn tags(page: &str) -> impl Iterator<Item = (&str, &str, bool)> {
     page.split('<').skip(1).filter(|part| !part.starts_with("!--")).map(|part| {
         let tag = part.split('>').next().unwrap_or_default();
-        let (tag, end) = tag.strip_prefix('/').map_or((tag, false), |tag| (tag, true));
-        let (name, rest) = tag.split_once(char::is_whitespace).unwrap_or((tag, ""));
-        (name.trim_end_matches('/'), rest, end)
+        let (tag, is_closing) = tag.strip_prefix('/').map_or((tag, false), |tag| (tag, true));
+        let (name, attributes) = tag.split_once(char::is_whitespace).unwrap_or((tag, ""));
+        (name.trim_end_matches('/'), attributes, is_closing)
     })
 }
 
-fn attribute<'a>(rest: &'a str, name: &str) -> Option<&'a str> {
-    let found = rest
+fn attribute<'a>(attributes: &'a str, name: &str) -> Option<&'a str> {
+    let found = attributes
         .match_indices(&format!("{name}=\""))
-        .find(|(at, _)| *at == 0 || rest[..*at].ends_with(char::is_whitespace));
-    found.and_then(|(at, opening)| rest[at + opening.len()..].split('"').next())
+        .find(|(at, _)| *at == 0 || attributes[..*at].ends_with(char::is_whitespace));
+    found.and_then(|(at, opening)| attributes[at + opening.len()..].split('"').next())
 }
 
 #[test]
@@ -74,8 +74,8 @@ fn every_released_anchor_of_a_lesson_leads_to_a_section() {
     }
 }
 
-/// What is built elsewhere: the start, the playground, the laboratory, the element, the gallery.
-const OTHERS: [&str; 10] = [
+/// Link targets that are not built with the books: the landing page, playground, laboratory, figure element and gallery.
+/*>>NON_BOOK_PATHS*/ const OTHERS: [&str; 10] = [
     "",
     "zh/",
     "play/",
@@ -88,7 +88,7 @@ const OTHERS: [&str; 10] = [
     "scenarios/zh/index.html",
 ];
 
-/// True for what the playground opens by name.
+/// Returns whether the playground recognises `fragment` as the name of a scenario or mode.
 fn is_named(fragment: &str) -> bool {
     let is_method = |key| switchyard::jobs::Method::of_key(key).is_some();
     ["jobs", "practice", "cluster", "write"].contains(&fragment)
@@ -96,7 +96,7 @@ fn is_named(fragment: &str) -> bool {
         || SCENARIOS.iter().any(|(key, _)| *key == fragment)
 }
 
-/// The way from a page to the root of the site.
+/// Returns the relative path from a page to the site root.
 fn root_of(file: &Path) -> String {
     "../".repeat(file.strip_prefix(SITE.as_path()).expect("a page of the site").components().count() - 1)
 }
@@ -105,14 +105,14 @@ fn root_of(file: &Path) -> String {
 fn every_link_inside_the_site_leads_somewhere() {
     let pages = pages();
     for (file, page) in &pages {
-        for (name, rest, _) in tags(page) {
-            let target = attribute(rest, if name == "script" { "src" } else { "href" });
+        for (name, attributes, _) in tags(page) {
+            let target = attribute(attributes, if name == "script" { "src" } else { "href" });
             let Some(target) = target.filter(|target| !target.contains(':')) else { continue };
             let (path, fragment) = target.split_once('#').unwrap_or((target, ""));
             let path = path.split('?').next().unwrap_or(path);
             let root = root_of(file);
             if OTHERS.iter().any(|other| path == format!("{root}{other}")) {
-                // The links of the playground and of the laboratory have to be good ones.
+                // Links into the playground or the laboratory must have a fragment that opens.
                 let opens = if path.ends_with("lab/") {
                     LabInput::open(fragment).is_ok()
                 } else {
@@ -121,10 +121,10 @@ fn every_link_inside_the_site_leads_somewhere() {
                 assert!(fragment.is_empty() || opens, "{}: {target}", file.display());
                 continue;
             }
-            let there = if path.is_empty() { file.clone() } else { file.parent().unwrap().join(path) };
-            let there = fs::canonicalize(&there).unwrap_or_else(|_| panic!("{}: {target}", file.display()));
+            let target_file = if path.is_empty() { file.clone() } else { file.parent().unwrap().join(path) };
+            let target_file = fs::canonicalize(&target_file).unwrap_or_else(|_| panic!("{}: {target}", file.display()));
             if !fragment.is_empty() {
-                let page = fs::read_to_string(there).unwrap_or_else(|_| panic!("{}: {target}", file.display()));
+                let page = fs::read_to_string(target_file).unwrap_or_else(|_| panic!("{}: {target}", file.display()));
                 assert!(page.contains(&format!("id=\"{fragment}\"")), "{}: {target}", file.display());
             }
         }
@@ -132,33 +132,33 @@ fn every_link_inside_the_site_leads_somewhere() {
 }
 
 #[test]
-fn no_page_has_a_script_or_a_handler_of_its_own() {
+fn no_page_has_inline_scripts_or_handlers() {
     for (file, page) in pages() {
         assert!(
             page.contains("http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; script-src 'self'; "),
             "{}",
             file.display()
         );
-        for (name, rest, end) in tags(&page) {
-            assert!(name != "script" || end || attribute(rest, "src").is_some(), "{}: {rest}", file.display());
+        for (name, attributes, is_closing) in tags(&page) {
+            assert!(name != "script" || is_closing || attribute(attributes, "src").is_some(), "{}: {attributes}", file.display());
             assert!(
-                !rest.split_whitespace().any(|part| part.starts_with("on") && part.contains("=\"")),
-                "{}: {rest}",
+                !attributes.split_whitespace().any(|part| part.starts_with("on") && part.contains("=\"")),
+                "{}: {attributes}",
                 file.display()
             );
-            assert!(attribute(rest, "src").is_none_or(|target| !target.contains("//")), "{}: {rest}", file.display());
+            assert!(attribute(attributes, "src").is_none_or(|target| !target.contains("//")), "{}: {attributes}", file.display());
         }
     }
 }
 
 #[test]
-fn no_emphasis_is_left_as_it_was_typed() {
-    // Markdown takes stars beside Chinese full stops for stars.
+fn no_page_has_unrendered_emphasis() {
+    // Markdown treats asterisks next to a Chinese full stop as literal text.
     for (file, page) in pages() {
-        // In code they are an operator.
+        // Skip code, where `**` is an operator.
         let prose = page.split("<code").enumerate();
         let page: String =
-            prose.map(|(place, part)| if place == 0 { part } else { part.split_once("</code>").unwrap().1 }).collect();
+            prose.map(|(index, part)| if index == 0 { part } else { part.split_once("</code>").unwrap().1 }).collect();
         assert!(!page.contains("**"), "{}: {:?}", file.display(), page.split("**").nth(1));
     }
 }
@@ -167,35 +167,35 @@ fn no_emphasis_is_left_as_it_was_typed() {
 fn every_tag_that_is_opened_is_closed() {
     for (file, page) in pages() {
         let mut open = Vec::new();
-        for (name, rest, end) in tags(&page) {
-            if end {
+        for (name, attributes, is_closing) in tags(&page) {
+            if is_closing {
                 assert_eq!(open.pop(), Some(name), "{}: </{name}>", file.display());
-            } else if !VOID.contains(&name.to_lowercase().as_str()) && !rest.ends_with('/') {
+            } else if !VOID.contains(&name.to_lowercase().as_str()) && !attributes.ends_with('/') {
                 open.push(name);
             }
         }
         assert!(open.is_empty(), "{}: {open:?}", file.display());
-        let ids: Vec<_> = tags(&page).filter_map(|(_, rest, _)| attribute(rest, "id")).collect();
-        let different: BTreeSet<_> = ids.iter().collect();
-        let twice = ids.iter().find(|id| ids.iter().filter(|other| other == id).count() > 1);
-        assert_eq!(ids.len(), different.len(), "{}: an id twice: {twice:?}", file.display());
+        let ids: Vec<_> = tags(&page).filter_map(|(_, attributes, _)| attribute(attributes, "id")).collect();
+        let unique: BTreeSet<_> = ids.iter().collect();
+        let duplicate = ids.iter().find(|id| ids.iter().filter(|other| other == id).count() > 1);
+        assert_eq!(ids.len(), unique.len(), "{}: an id twice: {duplicate:?}", file.display());
     }
 }
 
 #[test]
-fn a_page_is_light() {
-    let packed = |file: &Path| compress_to_vec(&fs::read(file).unwrap(), 9).len();
+fn every_page_is_within_its_size_budget() {
+    let compressed_size = |file: &Path| compress_to_vec(&fs::read(file).unwrap(), 9).len();
     let entries = fs::read_dir(SITE.join("book")).unwrap().map(|entry| entry.unwrap().path());
-    let shared: usize = entries.map(|file| packed(&file)).sum();
+    let shared: usize = entries.map(|file| compressed_size(&file)).sum();
     for file in pages().keys() {
-        let weight = packed(file) + shared;
+        let size = compressed_size(file) + shared;
         let budget = xtask::site::first_paint_budget(&file.strip_prefix(&*SITE).unwrap().to_string_lossy());
-        assert!(weight <= budget, "{} weighs {weight} bytes with what it loads", file.display());
+        assert!(size <= budget, "{} weighs {size} bytes with what it loads", file.display());
     }
 }
 
 #[test]
-fn the_search_knows_every_section_in_both_languages() {
+fn search_data_covers_sections_in_both_languages() {
     let cases = [
         ("learn/en", "Little's law", "queues.html#"),
         ("learn/en", "response ratio", "starvation.html#"),
@@ -211,13 +211,13 @@ fn the_search_knows_every_section_in_both_languages() {
         ("manual/en", "until", "fields.html#top-level-keys"),
         ("manual/zh", "分片", "fields-data.html"),
     ];
-    for (folder, words, page) in cases {
+    for (folder, query, page) in cases {
         let text = fs::read_to_string(SITE.join(folder).join("search.json")).unwrap();
         let sections: Vec<serde_json::Value> = serde_json::from_str(&text).unwrap();
         let found = sections.iter().any(|section| {
-            section["text"].as_str().unwrap().contains(words) && section["href"].as_str().unwrap().starts_with(page)
+            section["text"].as_str().unwrap().contains(query) && section["href"].as_str().unwrap().starts_with(page)
         });
-        assert!(found, "{folder}: {words}");
+        assert!(found, "{folder}: {query}");
     }
 }
 

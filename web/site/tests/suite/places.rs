@@ -1,4 +1,4 @@
-//! The rules that send a dropped file to the playground or to the laboratory, held against the readers of both.
+//! Checks the rules that route a dropped file to the playground or the laboratory against the parsers of both.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -13,12 +13,12 @@ fn files(folder: &Path) -> Vec<PathBuf> {
 }
 
 #[test]
-fn a_file_is_sent_exactly_where_it_alone_can_be_read() {
+fn file_is_routed_to_the_only_page_that_can_read_it() {
     let folders = ["scenarios", "lab/scenarios", "learn/histories", "clusters"];
     for file in folders.into_iter().flat_map(|folder| files(&static_folder().join(folder))) {
         let name = file.file_name().unwrap().to_string_lossy();
         let text = fs::read_to_string(&file).unwrap();
-        // A case of a lesson with places for values is no file that a reader could have.
+        // Skip lesson templates with placeholders, since users would never have such a file.
         if text.contains("$1") && file.parent().is_some_and(|folder| folder.ends_with("histories")) {
             continue;
         }

@@ -1,5 +1,4 @@
-//! What the page of every policy has, in both languages. Nothing here knows a policy by its name: a new one is checked
-//! as soon as it is in its family's table.
+//! Checks every policy's reference page in both languages. The tests iterate over the family tables, so a new policy is covered automatically.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -26,14 +25,14 @@ use switchyard_site::learn::chapter::expand;
 use switchyard_site::reference::policy::Policy;
 use switchyard_site::reference::{BOOK, page, policies};
 
-/// Every page of the book as Markdown with its figures, by the name of its file. Made once for all tests.
+/// Returns the expanded Markdown of every page, by file stem. The pages are built once for all tests.
 fn pages(lang: Lang) -> &'static BTreeMap<String, String> {
     static ENGLISH: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| made(Lang::En));
     static CHINESE: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| made(Lang::Zh));
     if lang == Lang::Zh { &CHINESE } else { &ENGLISH }
 }
 
-fn made(lang: Lang) -> BTreeMap<String, String> {
+/*>>build_pages*/ fn made(lang: Lang) -> BTreeMap<String, String> {
     let runs = BOOK.runs();
     let mut book = (BOOK.chapters)(lang, &runs).expect("the book is written");
     let mut pages = BTreeMap::new();
@@ -45,7 +44,7 @@ fn made(lang: Lang) -> BTreeMap<String, String> {
     pages
 }
 
-fn shown(policy: &Policy) -> (&'static str, Scenario) {
+/*>>demo_scenario*/ fn shown(policy: &Policy) -> (&'static str, Scenario) {
     let key = policy.demo_scenario().unwrap_or_else(|| panic!("{}: no built-in scenario shows it", policy.stem()));
     (key, builtin::scenario(key).expect("it is built in"))
 }
@@ -77,67 +76,67 @@ fn every_policy_has_a_page_with_its_parts_in_both_languages() {
     for (lang, folder) in LANGUAGES {
         let pages = pages(lang);
         for policy in policies(lang) {
-            let at = format!("{folder}/{}", policy.stem());
-            let page = pages.get(&policy.stem()).unwrap_or_else(|| panic!("{at}: no page"));
-            assert!(page.starts_with(&format!("# {}\n\n{}\n", policy.name, policy.summary)), "{at}: name and summary");
+            let page_name = format!("{folder}/{}", policy.stem());
+            let page = pages.get(&policy.stem()).unwrap_or_else(|| panic!("{page_name}: no page"));
+            assert!(page.starts_with(&format!("# {}\n\n{}\n", policy.name, policy.summary)), "{page_name}: name and summary");
             let escaped = |text: &str| switchyard_site::learn::element::escaped(text);
-            assert!(page.contains(&format!("<code>{}: {}</code>", policy.path, policy.key)), "{at}: key");
-            assert!(policy.source.is_empty() || page.contains(&escaped(policy.source)), "{at}: source");
+            assert!(page.contains(&format!("<code>{}: {}</code>", policy.path, policy.key)), "{page_name}: key");
+            assert!(policy.source.is_empty() || page.contains(&escaped(policy.source)), "{page_name}: source");
             assert!(
                 !policy.source.is_empty() || (policy.family, policy.key) == ("consensus", "none"),
-                "{at}: no source"
+                "{page_name}: no source"
             );
             for param in policy.params {
                 let rest = page.split_once(&format!("<code>{}</code></th>", param.key)).map(|(_, rest)| rest);
                 let row = rest.and_then(|rest| rest.split_once("</tr>")).map(|(row, _)| row);
-                let row = row.unwrap_or_else(|| panic!("{at}: {} is missing", param.key));
-                assert!(row.contains(&escaped(&page::describe_range(param.kind, lang))), "{at}: {}", param.key);
-                assert_eq!(row.contains(&escaped(param.help)), lang == Lang::En, "{at}: help of {}", param.key);
+                let row = row.unwrap_or_else(|| panic!("{page_name}: {} is missing", param.key));
+                assert!(row.contains(&escaped(&page::describe_range(param.kind, lang))), "{page_name}: {}", param.key);
+                assert_eq!(row.contains(&escaped(param.help)), lang == Lang::En, "{page_name}: help of {}", param.key);
             }
             let family = &pages[policy.family];
-            assert!(family.contains(&format!("<a href=\"{}\">{}</a>", policy.file(), policy.name)), "{at}: overview");
-            figures(&at, page);
+            assert!(family.contains(&format!("<a href=\"{}\">{}</a>", policy.file(), policy.name)), "{page_name}: overview");
+            figures(&page_name, page);
         }
     }
 }
 
-/// The figure of a page is an element that wakes up, with stills that show something, the transcript and a link.
-fn figures(at: &str, page: &str) {
-    let (_, element) = page.split_once("<switchyard-figure scenario=\"").unwrap_or_else(|| panic!("{at}: no figure"));
+/// Asserts that the page has an interactive figure with non-empty static images, a transcript and a playground link.
+/*>>assert_figure_is_complete*/ fn figures(page_name: &str, page: &str) {
+    let (_, element) = page.split_once("<switchyard-figure scenario=\"").unwrap_or_else(|| panic!("{page_name}: no figure"));
     let (link, _) = element.split_once('"').expect("a value has an end");
-    let link = switchyard::link::decode(link).unwrap_or_else(|error| panic!("{at}: {error}"));
-    assert!(link.open().is_ok_and(|(_, departed)| departed.is_none()), "{at}: the figure is another run");
+    let link = switchyard::link::decode(link).unwrap_or_else(|error| panic!("{page_name}: {error}"));
+    assert!(link.open().is_ok_and(|(_, divergence)| divergence.is_none()), "{page_name}: the figure is another run");
     let (still, _) = element.split_once("</switchyard-figure>").expect("an element has an end");
     let svgs: Vec<_> =
         still.split("<svg xmlns").skip(1).map(|svg| svg.split_once("</svg>").expect("a whole picture").0).collect();
-    assert!(svgs.len() >= 2, "{at}: a still for wide and one for narrow screens");
+    assert!(svgs.len() >= 2, "{page_name}: a still for wide and one for narrow screens");
     for svg in svgs {
-        assert!(svg.contains("<title"), "{at}: a still in words");
-        assert!(svg.contains("<desc"), "{at}: a still in words");
-        let marks = ["<rect", "<path", "<circle"].map(|mark| svg.matches(mark).count()).iter().sum::<usize>();
-        assert!(marks > 3, "{at}: a still with {marks} marks is empty");
-        balanced(at, svg);
+        assert!(svg.contains("<title"), "{page_name}: a still in words");
+        assert!(svg.contains("<desc"), "{page_name}: a still in words");
+        let shapes = ["<rect", "<path", "<circle"].map(|tag| svg.matches(tag).count()).iter().sum::<usize>();
+        assert!(shapes > 3, "{page_name}: a still with {shapes} marks is empty");
+        balanced(page_name, svg);
     }
-    let (_, told) = still.split_once("<details class=\"transcript\">").expect("a transcript");
-    assert!(told.matches("<li>").count() > 0, "{at}: nothing has happened");
-    assert!(page.contains("<p class=\"open\"><a href=\"[[root]]play/#"), "{at}: no link into the playground");
+    let (_, transcript) = still.split_once("<details class=\"transcript\">").expect("a transcript");
+    assert!(transcript.matches("<li>").count() > 0, "{page_name}: nothing has happened");
+    assert!(page.contains("<p class=\"open\"><a href=\"[[root]]play/#"), "{page_name}: no link into the playground");
 }
 
-/// Every tag of a picture that is opened is closed.
-fn balanced(at: &str, svg: &str) {
+/// Asserts that every tag opened in `svg` is closed.
+/*>>assert_tags_are_balanced*/ fn balanced(page_name: &str, svg: &str) {
     let mut open = Vec::new();
     for tag in svg.split('<').skip(1).filter_map(|part| part.split('>').next()) {
         match tag.strip_prefix('/') {
-            Some(name) => assert_eq!(open.pop(), Some(name), "{at}: </{name}>"),
+            Some(name) => assert_eq!(open.pop(), Some(name), "{page_name}: </{name}>"),
             None if tag.ends_with('/') => {}
             None => open.push(tag.split_whitespace().next().unwrap_or_default()),
         }
     }
-    assert!(open.is_empty(), "{at}: {open:?}");
+    assert!(open.is_empty(), "{page_name}: {open:?}");
 }
 
 #[test]
-fn the_scenario_that_shows_a_policy_runs_to_its_end_and_is_what_it_says() {
+fn demo_scenario_meets_its_claims_and_distinguishes_its_policy() {
     for policy in policies(Lang::En) {
         let (key, scenario) = shown(&policy);
         let claims = outcome(&scenario, &[]).unwrap_or_else(|| panic!("{key} does not run"));
@@ -145,19 +144,19 @@ fn the_scenario_that_shows_a_policy_runs_to_its_end_and_is_what_it_says() {
         for claim in claims {
             assert!(claim.is_met(), "{key}: {claim}");
         }
-        let noticed = policy.neighbours.iter().any(|other| {
+        let is_distinctive = policy.neighbours.iter().any(|other| {
             let claims = outcome(&scenario, &[(policy.path, other)]);
             claims.is_none_or(|claims| !claims.iter().all(Claim::is_met))
         });
-        assert!(noticed, "{}: {key} would be the same under its neighbours", policy.stem());
+        assert!(is_distinctive, "{}: {key} would be the same under its neighbours", policy.stem());
     }
 }
 
 #[test]
-fn what_a_page_says_to_write_is_a_scenario_with_that_policy() {
+fn yaml_snippet_selects_its_policy() {
     for policy in policies(Lang::En) {
-        let (_, shown) = shown(&policy);
-        let text = format!("version: 1\nuntil: 60s\nnodes: [{{count: 2}}]\n{}", page::snippet(&policy, &shown));
+        let (_, demo) = shown(&policy);
+        let text = format!("version: 1\nuntil: 60s\nnodes: [{{count: 2}}]\n{}", page::snippet(&policy, &demo));
         let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{}: {error}\n{text}", policy.stem()));
         let chosen = serde_json::to_value(&scenario).expect("plain data");
         let part = policy.path.split('.').fold(&chosen, |value, part| &value[part]);
@@ -167,7 +166,7 @@ fn what_a_page_says_to_write_is_a_scenario_with_that_policy() {
 }
 
 #[test]
-fn the_commands_of_a_page_are_good_ones() {
+fn commands_on_policy_pages_are_valid() {
     let pages = pages(Lang::En);
     for policy in policies(Lang::En) {
         let page = &pages[&policy.stem()];

@@ -1,4 +1,4 @@
-//! The Markdown of the repository as a clone shows it. The links of the built site are checked in `pages.rs`.
+//! Checks that the links in the repository's Markdown work in a clone. The links of the built site are checked in `pages.rs`.
 
 use mdbook_markdown::pulldown_cmark::{Event, Tag, TagEnd};
 use mdbook_markdown::{MarkdownOptions, new_cmark_parser};
@@ -6,15 +6,15 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use switchyard_site::static_folder;
 
-/// Folders that hold what is built or fetched.
+/// Folders of build output and downloaded dependencies.
 const UNTRACKED: [&str; 3] = ["target", "dist", "node_modules"];
 
 fn markdown_files(folder: &Path) -> Vec<PathBuf> {
     let mut files = Vec::new();
     for entry in fs::read_dir(folder).expect("a folder").map(|entry| entry.expect("a listed file")) {
         let name = entry.file_name().to_string_lossy().into_owned();
-        let is_ours = name == ".github" || !name.starts_with('.') && !UNTRACKED.contains(&name.as_str());
-        if is_ours && entry.file_type().is_ok_and(|kind| kind.is_dir()) {
+        let is_tracked = name == ".github" || !name.starts_with('.') && !UNTRACKED.contains(&name.as_str());
+        if is_tracked && entry.file_type().is_ok_and(|kind| kind.is_dir()) {
             files.extend(markdown_files(&entry.path()));
         } else if name.ends_with(".md") {
             files.push(entry.path());
@@ -23,12 +23,12 @@ fn markdown_files(folder: &Path) -> Vec<PathBuf> {
     files
 }
 
-/// The targets of a file's links and images, and the anchors of its headings as GitHub makes them.
+/// Returns the targets of a file's links and images, and its heading anchors as GitHub generates them.
 fn targets_and_anchors(file: &Path) -> (Vec<String>, Vec<String>) {
     let text = fs::read_to_string(file).unwrap_or_default();
     let mut targets = Vec::new();
     let mut anchors = Vec::new();
-    let mut words = String::new();
+    let mut heading = String::new();
     for event in new_cmark_parser(&text, &MarkdownOptions::default()) {
         match event {
             Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => {
@@ -38,10 +38,10 @@ fn targets_and_anchors(file: &Path) -> (Vec<String>, Vec<String>) {
                 let links = html.split("<a href=\"").skip(1).filter_map(|rest| rest.split('"').next());
                 targets.extend(links.map(str::to_owned));
             }
-            Event::Start(Tag::Heading { .. }) => words.clear(),
-            Event::Text(part) | Event::Code(part) => words += &part,
+            Event::Start(Tag::Heading { .. }) => heading.clear(),
+            Event::Text(part) | Event::Code(part) => heading += &part,
             Event::End(TagEnd::Heading(_)) => {
-                let anchor = words.to_lowercase().replace(' ', "-");
+                let anchor = heading.to_lowercase().replace(' ', "-");
                 anchors.push(anchor.replace(|c: char| !c.is_alphanumeric() && c != '-' && c != '_', ""));
             }
             _ => {}
@@ -53,8 +53,8 @@ fn targets_and_anchors(file: &Path) -> (Vec<String>, Vec<String>) {
 fn dead_links(file: &Path) -> Vec<String> {
     let is_dead = |target: &String| {
         let (path, anchor) = target.split_once('#').unwrap_or((target, ""));
-        let there = if path.is_empty() { file.to_owned() } else { file.with_file_name(path) };
-        !there.exists() || !anchor.is_empty() && !targets_and_anchors(&there).1.iter().any(|known| known == anchor)
+        let target_file = if path.is_empty() { file.to_owned() } else { file.with_file_name(path) };
+        !target_file.exists() || !anchor.is_empty() && !targets_and_anchors(&target_file).1.iter().any(|candidate| candidate == anchor)
     };
     targets_and_anchors(file).0.into_iter().filter(|target| !target.contains(':')).filter(is_dead).collect()
 }
@@ -63,10 +63,10 @@ fn dead_links(file: &Path) -> Vec<String> {
 fn every_link_leads_to_a_file_and_a_heading() {
     let files = markdown_files(static_folder().parent().unwrap());
     assert!(files.len() > 100);
-    let named = |file: &PathBuf| {
+    let report = |file: &PathBuf| {
         dead_links(file).iter().map(|link| format!("{}: {link}\n", file.display())).collect::<String>()
     };
-    let dead: String = files.iter().map(named).collect();
+    let dead: String = files.iter().map(report).collect();
     assert!(dead.is_empty(), "see \"Links\" in static/manual/en/extending.md\n{dead}");
 }
 

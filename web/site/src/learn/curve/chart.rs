@@ -1,11 +1,11 @@
-//! The picture of a curve: two axes, of which the upright one has zero, a legend, dots and lines.
+//! Draws a curve figure: two axes, a legend, dots and lines. The y axis always includes zero.
 
 use switchyard_diagram::svg::{Area, Colour, ColourScheme, Style, SvgBuilder};
 use switchyard_picture::chart::line::{self, LineChart};
 use switchyard_picture::numbers::format_trimmed;
 use switchyard_picture::text::Lang;
 
-/// Lines of formulas differ without colour too.
+/// Dash patterns that distinguish formulas without relying on colour.
 const DASHES: [&str; 3] = ["", "7 4", "2 4"];
 
 pub struct Chart<'a> {
@@ -17,14 +17,14 @@ pub struct Chart<'a> {
 pub struct Series<'a> {
     pub name: &'a str,
     pub points: Vec<(f64, f64)>,
-    /// True for runs, which are dots; a formula is a line.
+    /// Whether the points come from runs and are drawn as dots. A formula is drawn as a line.
     pub is_measured: bool,
 }
 
 pub struct Axis<'a> {
     pub label: &'a str,
-    /// True when values are shown as percentages.
-    pub is_share: bool,
+    /// Whether values are shown as percentages.
+    /*>>is_percentage*/ pub is_share: bool,
 }
 
 impl Axis<'_> {
@@ -32,7 +32,7 @@ impl Axis<'_> {
         if self.is_share { format_trimmed(value * 100.0, 3) + "%" } else { format_trimmed(value, 4) }
     }
 
-    /// Round numbers that span the values in about 5 steps.
+    /// Returns labelled ticks at round numbers that span `values` in about 5 steps.
     fn ticks(&self, values: impl Iterator<Item = f64>) -> Vec<(f64, String)> {
         let (min, max) = values.fold((f64::MAX, 1e-9), |(min, max), value| (value.min(min), value.max(max)));
         let step = switchyard_picture::ticks::axis_max((max - min) / 6.0);
@@ -42,7 +42,7 @@ impl Axis<'_> {
 }
 
 impl Chart<'_> {
-    /// As SVG.
+    /// Renders the chart as SVG.
     pub fn draw(&self, width: u32, lang: Lang) -> String {
         let points = || self.series.iter().flat_map(|series| &series.points);
         let xs = self.x.ticks(points().map(|point| point.0));
@@ -52,10 +52,10 @@ impl Chart<'_> {
         let chart =
             LineChart { title: self.y.label, series: &series, span, x_ticks: &xs, x_name: self.x.label, y_ticks: ys };
         let size = [f64::from(width), (f64::from(width) * 0.32).max(230.0).ceil() + 100.0];
-        let mut pen = SvgBuilder::new(ColourScheme::Light);
-        chart.draw(&mut pen, Area::new(0.0, 0.0, size[0], size[1]).inset(10.0, 8.0));
+        let mut svg = SvgBuilder::new(ColourScheme::Light);
+        chart.draw(&mut svg, Area::new(0.0, 0.0, size[0], size[1]).inset(10.0, 8.0));
         let title = format!("{} · {}", self.y.label, self.x.label);
-        pen.finish(size, Colour::Panel, lang.tag(), &title, &self.alt_text())
+        svg.finish(size, Colour::Panel, lang.tag(), &title, &self.alt_text())
     }
 
     fn line(&self, index: usize) -> line::Series<'_, f64> {
@@ -69,9 +69,9 @@ impl Chart<'_> {
         line::Series { marker, ..line::Series::new(series.name, series.points.clone(), style) }
     }
 
-    /// The dots, and 5 points of each formula, for a screen reader.
+    /// Returns text for screen readers that lists all measured points and 5 points of each formula.
     fn alt_text(&self) -> String {
-        let told = |series: &Series| {
+        let describe = |series: &Series| {
             let step = if series.is_measured { 1 } else { (series.points.len() / 4).max(1) };
             let points = series
                 .points
@@ -80,6 +80,6 @@ impl Chart<'_> {
                 .map(|(x, y)| format!("{}: {}", self.x.format(*x), self.y.format(*y)));
             format!("{} {}.", series.name, points.collect::<Vec<_>>().join(", "))
         };
-        self.series.iter().map(told).collect::<Vec<_>>().join(" ")
+        self.series.iter().map(describe).collect::<Vec<_>>().join(" ")
     }
 }

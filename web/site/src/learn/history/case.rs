@@ -1,8 +1,6 @@
 //! A case: one history or run, with the facts that the checkers find in it, and its pictures.
 //!
-//! Its file is `learn/histories/NAME.csv` or `NAME.yaml`, in which `$1`, `$2`, … stand for values; without a file the name is that
-//! of a built-in of the laboratory. Facts are `yes` and `no` for the verdict, the key of a consistency model, `answered`,
-//! `last returns VALUE`, `says WORDS` for English words in the checker's story, and those of [`clocks`] and [`commit`].
+//! A case is read from `learn/histories/NAME.csv` or `NAME.yaml`, in which `$1`, `$2`, … are placeholders for values. If there is no such file, the name refers to a built-in experiment of the laboratory. The supported claims are `yes` and `no` for the verdict, the key of a consistency model, `answered`, `last returns VALUE`, `says WORDS` for text in the checker's English explanation, and those of [`clocks`] and [`commit`].
 
 use super::{clocks, commit};
 use crate::learn::element::escaped;
@@ -16,18 +14,18 @@ use switchyard_diagram::{Drawing, Judged, Options, Recording, Text, View};
 use switchyard_history::{Consistency, Outcome};
 use switchyard_picture::text::Lang;
 
-/// What is known of a case: each claim, and whether it is true.
+/// A map from each claim about a case to whether it is true.
 pub(super) type Facts = BTreeMap<String, bool>;
 
-/// Where a case comes from, and how it is judged and drawn.
+/// The name of a case and the options for checking and drawing it.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Source<'a> {
     pub history: &'a str,
-    /// Parted by `;`.
+    /// The placeholder values, separated by `;`.
     pub values: &'a str,
-    /// Empty for the model that the file asks for.
+    /// The consistency model to check, or empty for the one that the file specifies.
     pub consistency: &'a str,
-    /// `messages`, or empty for the view that shows most.
+    /// The view to draw: `messages`, or empty for the most informative one.
     pub view: &'a str,
 }
 
@@ -35,16 +33,16 @@ pub(super) struct Case {
     judged: Judged,
     view: View,
     facts: Facts,
-    /// In place of the headline of the checker's story.
+    /// A headline that overrides the one in the checker's explanation.
     headline: Option<Text>,
     pub consistency: String,
-    /// None for what the laboratory cannot open.
+    /// The encoded link to the case, or `None` if the laboratory cannot open it.
     pub link: Option<String>,
 }
 
 impl Case {
     pub fn open(source: Source<'_>) -> Result<Self> {
-        let file = |ending| fs::read_to_string(lessons_folder().join(format!("histories/{}.{ending}", source.history)));
+        let file = |extension| fs::read_to_string(lessons_folder().join(format!("histories/{}.{extension}", source.history)));
         let text = file("csv").or_else(|_| file("yaml")).unwrap_or_else(|_| source.history.to_owned());
         let values = (1..).zip(source.values.split(';'));
         let text = values.fold(text, |text, (number, value)| text.replace(&format!("${number}"), value.trim()));
@@ -58,19 +56,19 @@ impl Case {
         Ok(Self { judged, view: View::Messages, facts, headline, consistency: String::new(), link: None })
     }
 
-    fn of_laboratory(text: &str, source: Source<'_>) -> Result<Self> {
+    /*>>from_lab_input*/ fn of_laboratory(text: &str, source: Source<'_>) -> Result<Self> {
         let subject = LabInput::open(text).map_err(Error::msg)?;
         let recording = subject.recording().map_err(Error::msg)?.context("it is a scenario of the scheduler")?;
         let judged = judge(recording, source.consistency)?;
-        let Recording { history, broken, question, .. } = &judged.recording;
-        // Such a run, as that of a threat, has no verdict in its story, whose headline counts its messages.
-        let is_unharmed = history.is_none() && broken.is_none() && question.is_some();
+        let Recording { history, broken: violation, question, .. } = &judged.recording;
+        // For such a run (a security threat, for example), the checker's explanation has no verdict and its headline only counts messages.
+        let has_no_violation = history.is_none() && violation.is_none() && question.is_some();
         let headline =
-            is_unharmed.then(|| Text { en: judged.story(Lang::En).summary, zh: judged.story(Lang::Zh).summary });
-        let holds = is_unharmed.then_some(true).or(judged.story(Lang::En).holds);
+            has_no_violation.then(|| Text { en: judged.story(Lang::En).summary, zh: judged.story(Lang::Zh).summary });
+        let holds = has_no_violation.then_some(true).or(judged.story(Lang::En).holds);
         let mut facts = Facts::from([("yes".to_owned(), holds == Some(true)), ("no".to_owned(), holds == Some(false))]);
         if let Some(history) = &judged.recording.history {
-            let is_answered = history.operations.iter().all(|it| matches!(it.outcome, Outcome::Ok(_)));
+            let is_answered = history.operations.iter().all(|operation| matches!(operation.outcome, Outcome::Ok(_)));
             facts.insert("answered".to_owned(), is_answered);
         }
         let view = judged.views().first().copied().filter(|_| source.view != "messages").unwrap_or(View::Messages);
@@ -84,23 +82,23 @@ impl Case {
         })
     }
 
-    /// Whether all of these claims are true. They are parted by commas, and `not` may stand before each.
+    /// Returns whether all comma-separated `claims` are true. A claim is negated by the prefix `not`.
     pub fn claims_hold(&self, claims: &str) -> Result<bool> {
-        claims.split(',').map(str::trim).try_fold(true, |all, claim| {
-            let denied = claim.strip_prefix("not ");
-            Ok(self.fact(denied.unwrap_or(claim))? == denied.is_none() && all)
+        claims.split(',').map(str::trim).try_fold(true, |all_hold, claim| {
+            let negated = claim.strip_prefix("not ");
+            Ok(self.fact(negated.unwrap_or(claim))? == negated.is_none() && all_hold)
         })
     }
 
     fn fact(&self, claim: &str) -> Result<bool> {
         let recording = &self.judged.recording;
         if let Some(value) = claim.strip_prefix("last returns ") {
-            let last = recording.history.as_ref().and_then(|it| it.operations.last()).context("no operations")?;
+            let last = recording.history.as_ref().and_then(|history| history.operations.last()).context("no operations")?;
             return Ok(matches!(&last.outcome, Outcome::Ok(returned) if returned.to_string() == value));
         }
-        if let Some(words) = claim.strip_prefix("says ") {
-            let story = self.judged.story(Lang::En);
-            return Ok(story.facts.iter().chain([&story.headline]).any(|sentence| sentence.contains(words)));
+        if let Some(phrase) = claim.strip_prefix("says ") {
+            let explanation = self.judged.story(Lang::En);
+            return Ok(explanation.facts.iter().chain([&explanation.headline]).any(|sentence| sentence.contains(phrase)));
         }
         match self.facts.get(claim) {
             Some(is_true) => Ok(*is_true),
@@ -118,7 +116,7 @@ impl Case {
     }
 
     fn headline(&self, lang: Lang) -> String {
-        self.headline.as_ref().map_or_else(|| self.judged.story(lang).headline, |it| it.of(lang).to_owned())
+        self.headline.as_ref().map_or_else(|| self.judged.story(lang).headline, |headline| headline.of(lang).to_owned())
     }
 
     pub fn verdict(&self, lang: Lang) -> String {
@@ -133,17 +131,17 @@ impl Case {
         responsive_stills([WIDE_WIDTH, PHONE_WIDTH].map(|width| self.draw(width, lang).svg))
     }
 
-    /// Why a history has its verdict. They speak of bars, so a space-time diagram has none.
+    /// Returns the reasons for the verdict as HTML. They refer to operation bars, so they are omitted for a space-time diagram.
     pub fn reasons(&self, lang: Lang) -> String {
         let reasons = self.judged.story(lang).reasons.into_iter().filter(|_| self.view == View::Operations);
         reasons
-            .map(|(asked, said)| format!("<p class=\"reason\"><b>{}</b> {}</p>", escaped(&asked), escaped(&said)))
+            .map(|(question, answer)| format!("<p class=\"reason\"><b>{}</b> {}</p>", escaped(&question), escaped(&answer)))
             .collect()
     }
 
     pub fn transcript(&self, lang: Lang) -> String {
         let Drawing { stops, legend, .. } = self.draw(WIDE_WIDTH, lang);
-        // The legend would call the events that a figure of clocks compares successes.
+        // In a clock figure, the legend would wrongly describe the compared events as successes.
         let legend = if self.link.is_some() { legend } else { String::new() };
         let stops: String = stops.iter().map(|stop| format!("<li>{}</li>", escaped(&stop.sentence))).collect();
         let title = lang.pick("The picture in words", "图的文字版");
@@ -153,8 +151,8 @@ impl Case {
 }
 
 fn judge(recording: Recording, model: &str) -> Result<Judged> {
-    let named = |model| Consistency::named(model).with_context(|| format!("there is no fact or model {model:?}"));
-    let consistency = Some(model).filter(|model| !model.is_empty()).map(named).transpose()?;
+    let parse_model = |model| Consistency::named(model).with_context(|| format!("there is no fact or model {model:?}"));
+    let consistency = Some(model).filter(|model| !model.is_empty()).map(parse_model).transpose()?;
     Judged::new(recording, consistency).map_err(|error| Error::msg(error.to_string()))
 }
 

@@ -1,8 +1,6 @@
 //! Events and messages, stamped by physical clocks, Lamport clocks (Lamport 1978) or vector clocks (Fidge 1988, Mattern 1989).
 //!
-//! An event takes the maximum of its process's clock and the stamps that it receives, and adds 1: to the number, or to its
-//! process's own entry. For events `a` and `b` the facts are `a before b`, `a concurrent b`, and `a lower b` for the stamp of the
-//! physical clock where that is shown, and else the Lamport timestamp.
+//! An event takes the maximum of its process's clock and the timestamps that it receives, then increments the Lamport counter and its process's vector entry. For events `a` and `b`, the supported claims are `a before b`, `a concurrent b` and `a lower b`. The last compares physical timestamps if those are shown, and Lamport timestamps otherwise.
 
 use super::case::Facts;
 use anyhow::{Context as _, Result, anyhow, ensure};
@@ -17,17 +15,17 @@ const GAP_MS: i64 = 10;
 #[serde(deny_unknown_fields)]
 struct ClocksSpec {
     clock: Clock,
-    /// The name of each, and what its physical clock shows at real time 0, in milliseconds.
+    /// Each process's name and its physical clock reading at real time 0, in milliseconds.
     processes: Vec<(String, i64)>,
-    /// The name and the process of each, in the order of real time.
+    /// Each event's name and process, in real-time order.
     events: Vec<(String, String)>,
-    /// The sending and the receiving event of each; a lost message has only the first.
+    /// Each message's send and receive event. A lost message has only a send event.
     messages: Vec<Vec<String>>,
     /// The events that the headline compares.
     compare: (String, String),
 }
 
-/// Which stamps are shown.
+/// The kind of timestamps to display.
 #[derive(Clone, Copy, PartialEq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum Clock {
@@ -48,14 +46,14 @@ struct Event<'a> {
 
 impl Event<'_> {
     fn is_before(&self, other: &Self) -> bool {
-        self.vector != other.vector && self.vector.iter().zip(&other.vector).all(|(own, other)| own <= other)
+        self.vector != other.vector && self.vector.iter().zip(&other.vector).all(|(local, other)| local <= other)
     }
 
     fn entries(&self) -> String {
         self.vector.iter().map(u32::to_string).collect::<Vec<_>>().join(",")
     }
 
-    /// The stamp on a message that it sends, so that the reader sees what the receiver merges.
+    /// Returns the timestamp label of a message sent by this event, which shows the reader what the receiver merges.
     fn message_stamp(&self, clock: Clock) -> String {
         match clock {
             Clock::Lamport => format!("t = {}", self.lamport),
@@ -78,57 +76,57 @@ impl Event<'_> {
 }
 
 pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
-    let written: ClocksSpec = from_text(text).map_err(|error| anyhow!("{error}"))?;
-    let place = |name: &String| {
-        written.events.iter().position(|(known, _)| known == name).with_context(|| format!("no event {name:?}"))
+    let spec: ClocksSpec = from_text(text).map_err(|error| anyhow!("{error}"))?;
+    let event_index = |name: &String| {
+        spec.events.iter().position(|(candidate, _)| candidate == name).with_context(|| format!("no event {name:?}"))
     };
     let mut messages = Vec::new();
-    for ends in &written.messages {
-        let sent = place(ends.first().context("a message is sent")?)?;
-        let received = ends.get(1).map(place).transpose()?;
+    for endpoints in &spec.messages {
+        let sent = event_index(endpoints.first().context("a message is sent")?)?;
+        let received = endpoints.get(1).map(event_index).transpose()?;
         ensure!(received.is_none_or(|received| sent < received), "a message is received after it is sent");
         messages.push((sent, received));
     }
-    let events = stamp_events(&written, &messages)?;
-    let compared = [place(&written.compare.0)?, place(&written.compare.1)?];
-    let mark = |(place, event): (usize, &Event<'_>)| {
-        let tone = if compared.contains(&place) { Severity::Good } else { Severity::Plain };
-        Mark { lane: event.lane, at: place as i64 + 1, text: Text::untranslated(event.label(written.clock)), tone }
+    let events = stamp_events(&spec, &messages)?;
+    let compared = [event_index(&spec.compare.0)?, event_index(&spec.compare.1)?];
+    let mark = |(index, event): (usize, &Event<'_>)| {
+        let severity = if compared.contains(&index) { Severity::Good } else { Severity::Plain };
+        Mark { lane: event.lane, at: index as i64 + 1, text: Text::untranslated(event.label(spec.clock)), tone: severity }
     };
     let message = |&(sent, received): &(usize, Option<usize>)| {
         let from = events[sent].lane;
-        let to = received.map_or((from + 1) % written.processes.len(), |received| events[received].lane);
+        let to = received.map_or((from + 1) % spec.processes.len(), |received| events[received].lane);
         Message {
             from,
             to,
             sent: sent as i64 + 1,
-            arrived: received.map(|it| it as i64 + 1),
-            label: events[sent].message_stamp(written.clock),
+            arrived: received.map(|index| index as i64 + 1),
+            label: events[sent].message_stamp(spec.clock),
         }
     };
     let recording = Recording {
         scale: Scale::Steps,
-        lanes: written.processes.iter().map(|(name, _)| name.clone()).collect(),
+        lanes: spec.processes.iter().map(|(name, _)| name.clone()).collect(),
         marks: events.iter().enumerate().map(mark).collect(),
         messages: messages.iter().map(message).collect(),
         ..Recording::default()
     };
-    Ok((recording, facts(&events, written.clock), headline(compared.map(|place| &events[place]), written.clock)))
+    Ok((recording, facts(&events, spec.clock), headline(compared.map(|index| &events[index]), spec.clock)))
 }
 
-fn stamp_events<'a>(written: &'a ClocksSpec, messages: &[(usize, Option<usize>)]) -> Result<Vec<Event<'a>>> {
+fn stamp_events<'a>(spec: &'a ClocksSpec, messages: &[(usize, Option<usize>)]) -> Result<Vec<Event<'a>>> {
     let mut events: Vec<Event<'_>> = Vec::new();
-    for (place, (name, process)) in written.events.iter().enumerate() {
-        let lane = written.processes.iter().position(|(known, _)| known == process).context("no such process")?;
-        let received = messages.iter().filter(|(_, received)| *received == Some(place)).map(|(sent, _)| &events[*sent]);
+    for (index, (name, process)) in spec.events.iter().enumerate() {
+        let lane = spec.processes.iter().position(|(candidate, _)| candidate == process).context("no such process")?;
+        let received = messages.iter().filter(|(_, received)| *received == Some(index)).map(|(sent, _)| &events[*sent]);
         let mut lamport = 0;
-        let mut vector = vec![0; written.processes.len()];
+        let mut vector = vec![0; spec.processes.len()];
         for cause in received.chain(events.iter().rfind(|event| event.lane == lane)) {
             lamport = cause.lamport.max(lamport);
-            vector.iter_mut().zip(&cause.vector).for_each(|(own, heard)| *own = (*own).max(*heard));
+            vector.iter_mut().zip(&cause.vector).for_each(|(local, incoming)| *local = (*local).max(*incoming));
         }
         vector[lane] += 1;
-        let physical_ms = written.processes[lane].1 + GAP_MS * (place as i64 + 1);
+        let physical_ms = spec.processes[lane].1 + GAP_MS * (index as i64 + 1);
         events.push(Event { name, lane, physical_ms, lamport: lamport + 1, vector });
     }
     Ok(events)
@@ -145,8 +143,8 @@ fn facts(events: &[Event<'_>], clock: Clock) -> Facts {
     facts.collect()
 }
 
-fn headline([one, other]: [&Event<'_>; 2], clock: Clock) -> Text {
-    let (first, second) = if other.is_before(one) { (other, one) } else { (one, other) };
+fn headline([left, right]: [&Event<'_>; 2], clock: Clock) -> Text {
+    let (first, second) = if right.is_before(left) { (right, left) } else { (left, right) };
     let (a, b) = (first.name, second.name);
     if !first.is_before(second) {
         text!("{a} and {b} are concurrent.", "{a} 与 {b} 并发。")
@@ -162,7 +160,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_receipt_takes_the_maximum_and_a_lost_message_orders_nothing() {
+    fn receive_merges_clocks_and_lost_messages_create_no_ordering() {
         let text = "{clock: both, processes: [[A, 0], [B, 0]], events: [[a, A], [b, A], [c, B], [d, B], [e, A]], \
             messages: [[b, d], [c]], compare: [c, e]}";
         let (recording, facts, headline) = run(text).unwrap();

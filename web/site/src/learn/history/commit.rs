@@ -1,9 +1,6 @@
 //! A run of two-phase commit that may end in crashes, and what the surviving participants can conclude.
 //!
-//! [`protocol`] makes the run, and Gray and Lamport's model judges it. The survivors tell each other their states. Every
-//! reachable state of the model in which they have those states may be the true one. If the coordinator has decided to commit in
-//! some, and to abort in others, they are blocked. The facts are `blocked`, `can commit`, `can abort`, `atomic`, `locks held`,
-//! `8 messages`, `RM1 committed` with its like, and `safe` for all runs of the model.
+//! [`protocol`] produces the run, which is checked against Gray and Lamport's model. The survivors share their states, and any reachable model state consistent with those may be the true one. If the coordinator has committed in some of them and aborted in others, the survivors are blocked. The supported claims are `blocked`, `can commit`, `can abort`, `atomic`, `locks held`, a count such as `8 messages`, a participant's state such as `RM1 committed`, and `safe`, which covers all runs of the model.
 
 mod protocol;
 
@@ -21,25 +18,25 @@ use switchyard_explore::{Describe, Model};
 #[serde(deny_unknown_fields)]
 struct CommitSpec {
     participants: u8,
-    /// As [`protocol`] reads them.
+    /// The script of the run, in the syntax of [`protocol`].
     steps: String,
-    /// A broken rule: the coordinator commits on the first Yes.
+    /// Whether to inject a bug: the coordinator commits on the first Yes.
     #[serde(default)]
     hasty: bool,
-    /// Whether the headline speaks of all runs of the model, and not of this one.
+    /// Whether the headline describes all runs of the model instead of this one.
     #[serde(default)]
     explore: bool,
 }
 
-/// What each lane has last written; the coordinator's is first.
+/// The last record that each node wrote to disk, starting with the coordinator.
 type Disks = Vec<Option<Record>>;
 
-/// The model keeps its states to itself, so their disks are told from the steps that lead to them.
+/// Returns every reachable state with its disk contents. States are opaque, so the contents are derived from the steps that lead to them.
 fn reachable(model: &TwoPhaseCommit) -> BTreeMap<State, Disks> {
     let record = |decision| if decision == Decision::Commit { Record::Commit } else { Record::Abort };
     let mut seen = BTreeMap::new();
-    let mut open = vec![(model.start(), vec![None; model.lanes().len()])];
-    while let Some((state, disks)) = open.pop() {
+    let mut pending = vec![(model.start(), vec![None; model.lanes().len()])];
+    while let Some((state, disks)) = pending.pop() {
         if seen.insert(state, disks.clone()).is_some() {
             continue;
         }
@@ -54,7 +51,7 @@ fn reachable(model: &TwoPhaseCommit) -> BTreeMap<State, Disks> {
                 Step::Decide(decision) | Step::Learn(_, decision) => Some(record(decision)),
                 Step::Count(_) => None,
             };
-            open.extend(model.next(&state, step).map(|next| (next, disks)));
+            pending.extend(model.next(&state, step).map(|next| (next, disks)));
         }
     }
     seen
@@ -68,39 +65,39 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
     let CommitSpec { participants, steps, hasty, explore } = from_text(text).map_err(|error| anyhow!("{error}"))?;
     let model = TwoPhaseCommit { managers: participants, hasty, ..TwoPhaseCommit::default() };
     let Protocol { nodes, recording, .. } = Protocol::run(model.lanes(), hasty, &steps)?;
-    let all = reachable(&model);
+    let reachable_states = reachable(&model);
     let disks: Disks = nodes.iter().map(|node| node.disk).collect();
-    ensure!(all.values().any(|other| *other == disks), "the model has no state {disks:?}");
+    ensure!(reachable_states.values().any(|other| *other == disks), "the model has no state {disks:?}");
 
-    let is_alike = |other: &&Disks| nodes.iter().zip(*other).all(|(node, disk)| node.is_down || node.disk == *disk);
-    let [commit, abort] = [Record::Commit, Record::Abort]
-        .map(|decision| all.values().filter(is_alike).any(|other| other[COORDINATOR] == Some(decision)));
-    let states = all.len();
-    let broken = all.values().filter(|other| !is_atomic(other)).count();
+    let matches_survivors = |other: &&Disks| nodes.iter().zip(*other).all(|(node, disk)| node.is_down || node.disk == *disk);
+    let [may_have_committed, may_have_aborted] = [Record::Commit, Record::Abort]
+        .map(|decision| reachable_states.values().filter(matches_survivors).any(|other| other[COORDINATOR] == Some(decision)));
+    let states = reachable_states.len();
+    let violations = reachable_states.values().filter(|other| !is_atomic(other)).count();
     let messages = recording.messages.len();
     let is_locked = nodes.iter().any(|node| node.lock_span.is_some());
     let verdicts = [
-        ("blocked", commit && abort),
-        ("can commit", commit && !abort),
-        ("can abort", !commit),
+        ("blocked", may_have_committed && may_have_aborted),
+        ("can commit", may_have_committed && !may_have_aborted),
+        ("can abort", !may_have_committed),
         ("atomic", is_atomic(&disks)),
-        ("safe", broken == 0),
+        ("safe", violations == 0),
         ("locks held", is_locked),
         (&format!("{messages} messages"), true),
     ];
     let mut facts: Facts = verdicts.into_iter().map(|(claim, holds)| (claim.to_owned(), holds)).collect();
     for (name, disk) in recording.lanes.iter().zip(&disks).skip(1) {
-        let words = [("prepared", Record::Prepared), ("committed", Record::Commit), ("aborted", Record::Abort)];
-        facts.extend(words.map(|(word, record)| (format!("{name} {word}"), *disk == Some(record))));
+        let state_names = [("prepared", Record::Prepared), ("committed", Record::Commit), ("aborted", Record::Abort)];
+        facts.extend(state_names.map(|(state_name, record)| (format!("{name} {state_name}"), *disk == Some(record))));
     }
-    let headline = match (commit, abort) {
-        _ if explore && broken == 0 => text!(
+    let headline = match (may_have_committed, may_have_aborted) {
+        _ if explore && violations == 0 => text!(
             "Safe: in none of the {states} reachable states has one participant committed and another aborted.",
             "安全：{states} 个可达状态中，没有一个是有的参与者提交、有的中止。"
         ),
         _ if explore => text!(
-            "Unsafe: in {broken} of the {states} reachable states, one participant has committed and another aborted.",
-            "不安全：{states} 个可达状态中，有 {broken} 个是有的参与者提交、有的中止。"
+            "Unsafe: in {violations} of the {states} reachable states, one participant has committed and another aborted.",
+            "不安全：{states} 个可达状态中，有 {violations} 个是有的参与者提交、有的中止。"
         ),
         _ if !nodes[COORDINATOR].is_down => match disks[COORDINATOR] {
             Some(Record::Commit) => {
@@ -128,17 +125,17 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
 mod tests {
     use super::*;
 
-    fn ran(participants: u8, hasty: bool, steps: &str) -> Result<(Recording, Facts, Text)> {
+    /*>>run_script*/ fn ran(participants: u8, hasty: bool, steps: &str) -> Result<(Recording, Facts, Text)> {
         run(&format!("{{participants: {participants}, hasty: {hasty}, steps: '{steps}'}}"))
     }
 
     #[test]
     fn a_commit_takes_four_messages_for_each_participant_and_holds_locks_until_the_decision_arrives() {
         let (recording, facts, _) = ran(3, false, "deliver, deliver, decide, deliver, deliver").unwrap();
-        let labels: Vec<_> = recording.messages.iter().map(|it| it.label.as_str()).collect();
+        let labels: Vec<_> = recording.messages.iter().map(|message| message.label.as_str()).collect();
         assert_eq!(labels, ["Prepare", "Yes", "Commit", "Ack"].map(|label| [label; 3]).concat());
-        let told = recording.messages[6].arrived.unwrap();
-        assert_eq!(recording.spans.iter().map(|it| (it.from, it.to)).collect::<Vec<_>>(), [(1, told); 3]);
+        let decision_arrival = recording.messages[6].arrived.unwrap();
+        assert_eq!(recording.spans.iter().map(|span| (span.from, span.to)).collect::<Vec<_>>(), [(1, decision_arrival); 3]);
         assert!(facts["12 messages"]);
         assert!(facts["RM3 committed"]);
         assert!(facts["safe"]);
@@ -162,18 +159,18 @@ mod tests {
     }
 
     #[test]
-    fn after_a_restart_at_any_moment_all_end_alike_and_release_their_locks() {
+    fn participants_agree_and_release_locks_after_a_restart_at_any_step() {
         let steps = ["deliver", "deliver", "decide", "deliver", "deliver"];
-        // From which moment the transaction commits: TM needs its record, and RM2 that its vote has arrived.
+        // The earliest crash step at which the transaction still commits: TM must have logged its decision, and RM2's vote must have arrived.
         for (node, commits_from) in [("TM", 3), ("RM2", 2)] {
-            for moment in 0..=steps.len() {
-                let before = steps[..moment].join(",");
+            for crash_step in 0..=steps.len() {
+                let before = steps[..crash_step].join(",");
                 let after = "deliver, deliver, decide, timeout, deliver, deliver";
                 let (_, facts, _) = ran(2, false, &format!("{before}, crash {node}, restart {node}, {after}")).unwrap();
-                let outcome = if moment >= commits_from { "committed" } else { "aborted" };
-                let are_alike = facts[&format!("RM1 {outcome}")] && facts[&format!("RM2 {outcome}")];
-                assert!(are_alike, "{node} at {moment}: {facts:?}");
-                assert!(!facts["locks held"], "{node} at {moment}: {facts:?}");
+                let outcome = if crash_step >= commits_from { "committed" } else { "aborted" };
+                let all_agree = facts[&format!("RM1 {outcome}")] && facts[&format!("RM2 {outcome}")];
+                assert!(all_agree, "{node} at {crash_step}: {facts:?}");
+                assert!(!facts["locks held"], "{node} at {crash_step}: {facts:?}");
             }
         }
     }

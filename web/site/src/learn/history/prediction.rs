@@ -1,4 +1,4 @@
-//! Questions that a checker answers: the right choice is the only one whose facts are true.
+//! Multiple-choice questions answered by a checker: the correct choice is the only one whose claims hold.
 
 use super::case::{Case, Source};
 use crate::learn::element::escaped;
@@ -9,26 +9,26 @@ use serde::Deserialize;
 use switchyard::scenario::from_text;
 use switchyard_picture::text::Lang;
 
-/// The kind of the fenced block.
+/// The info string of the fenced block.
 pub const BLOCK: &str = "prediction";
 
-/// A prediction as chapters write it.
+/// The contents of a `prediction` block in a chapter.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Prediction {
-    /// As for [`crate::learn::question::Question::id`].
+    /// The question's identifier. See [`crate::learn::question::Question::id`].
     pub id: String,
-    /// The name of the case.
+    /// The name of the history or run that the question is about.
     pub history: String,
-    /// The values with which it is drawn above the question; without them it is not.
+    /// Placeholder values for the picture above the question, or `None` for no picture.
     pub before: Option<String>,
-    /// The values with which it is judged.
+    /// Placeholder values with which the history is checked.
     pub values: String,
-    /// What is asked.
+    /// The question text.
     pub ask: String,
-    /// What may be chosen.
+    /// The possible answers.
     pub choices: Vec<Choice>,
-    /// What to learn from it.
+    /// The explanation shown with the answer.
     pub because: String,
 }
 
@@ -36,20 +36,20 @@ pub struct Prediction {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Choice {
-    /// In words.
+    /// The answer text.
     pub say: String,
-    /// The facts that make it right.
+    /// The claims that must hold for this answer to be correct.
     pub when: String,
-    /// Its own values, in place of the prediction's.
+    /// Placeholder values that override the prediction's, unless empty.
     #[serde(default)]
     pub values: String,
 }
 
 impl Prediction {
-    /// Reads a block.
+    /// Parses a `prediction` block.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// Returns an error if the block is malformed.
     pub fn parse(block: &str) -> Result<Self> {
         from_text(block).map_err(|error| anyhow!("{error}"))
     }
@@ -59,32 +59,32 @@ impl Prediction {
         Case::open(Source { history: &self.history, values, ..Source::default() })
     }
 
-    /// As HTML. `lesson` is the key of its chapter.
+    /// Renders the question as HTML. `lesson` is the key of its chapter.
     ///
     /// # Errors
-    /// No choice is right, or several are.
+    /// Returns an error unless exactly one choice is correct.
     pub fn html(&self, lesson: &str, lang: Lang) -> Result<String> {
-        let place = format!("{lesson}-{}", self.id);
-        let mut true_ones = Vec::new();
+        let question_id = format!("{lesson}-{}", self.id);
+        let mut correct_choices = Vec::new();
         for (number, choice) in self.choices.iter().enumerate() {
             let case = self.case(&choice.values)?;
-            true_ones.extend(case.claims_hold(&choice.when)?.then_some((number, case)));
+            correct_choices.extend(case.claims_hold(&choice.when)?.then_some((number, case)));
         }
-        let [(right, case)] = &true_ones[..] else { bail!("{} choices are right", true_ones.len()) };
+        let [(correct_index, case)] = &correct_choices[..] else { bail!("{} choices are right", correct_choices.len()) };
         let before = self.before.as_deref().map(|values| self.case(values)).transpose()?;
         let before = before.map(|case| case.stills(lang) + &case.transcript(lang)).unwrap_or_default();
-        // A picture that stands above the question is not repeated below it.
+        // Do not repeat the picture in the answer if it is already shown above the question.
         let after = if self.before.as_ref() == Some(&self.values) { String::new() } else { case.stills(lang) };
         Ok(format!(
-            "<section class=\"question judged\" data-place=\"{place}\"><p class=\"kind\">{}</p>{before}\
-             <fieldset><legend>{}</legend>{}</fieldset><details data-right=\"{right}\"><summary>{}</summary>\
+            "<section class=\"question judged\" data-place=\"{question_id}\"><p class=\"kind\">{}</p>{before}\
+             <fieldset><legend>{}</legend>{}</fieldset><details data-right=\"{correct_index}\"><summary>{}</summary>\
              <p class=\"answer\">{} <strong>{}</strong></p><p>{}</p>{}{after}</details>{}</section>",
             UiText::Predict.translate(lang),
             escaped(&self.ask),
-            radios(&place, self.choices.iter().map(|choice| &*choice.say)),
+            radios(&question_id, self.choices.iter().map(|choice| &*choice.say)),
             lang.pick("Ask the checker", "看检查器的结论"),
             UiText::Answer.translate(lang),
-            escaped(&self.choices[*right].say),
+            escaped(&self.choices[*correct_index].say),
             escaped(&self.because),
             case.verdict(lang),
             skip_button(lang),

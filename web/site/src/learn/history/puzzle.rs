@@ -1,7 +1,6 @@
-//! Puzzles in chapters: a few choices fill in the values of a case, and the checkers judge every combination.
+//! Puzzles in chapters: the reader's choices fill the placeholders of a history or run, and the checkers evaluate every combination.
 //!
-//! The file is `learn/puzzles/KEY.yaml`. The page holds the picture and the verdict of each combination, and its script shows the
-//! chosen one. [`switchyard::exercise::puzzle`] has the codes.
+//! A puzzle is defined in `learn/puzzles/KEY.yaml`. The page contains the picture and verdict of every combination, and its script shows the chosen one. [`switchyard::exercise::puzzle`] provides the completion codes.
 
 use super::case::{Case, Source};
 use crate::learn::element::escaped;
@@ -29,48 +28,48 @@ struct PuzzleSpec {
 #[serde(deny_unknown_fields)]
 struct Choice {
     say: Words,
-    /// The value and the name of each.
+    /// Each option's placeholder value and display name.
     options: Vec<(String, Words)>,
 }
 
-/// One combination, judged.
+/// One combination of options and its evaluation.
 struct Attempt {
     chosen: Vec<u8>,
     case: Case,
-    /// For each goal, whether it is met.
+    /// Whether each goal is met.
     met: Vec<bool>,
 }
 
-/// Whether the exercise with this key is a puzzle.
+/// Returns whether the exercise `key` is a puzzle.
 pub fn is_puzzle(key: &str) -> bool {
     puzzle::solutions(key).is_some()
 }
 
-/// Judges every combination of a puzzle.
+/// Evaluates every combination of a puzzle's options.
 ///
 /// # Errors
-/// Its solutions are not those that codes are verified by, or it is solved as it opens.
+/// Returns an error if the solutions differ from those used to verify completion codes, or the initial selection already solves the puzzle.
 pub fn check(key: &str) -> Result<()> {
     judge_all(key).map(drop)
 }
 
 fn judge_all(key: &str) -> Result<(PuzzleSpec, Vec<Attempt>)> {
     let text = fs::read_to_string(lessons_folder().join(format!("puzzles/{key}.yaml"))).context("no file")?;
-    let written: PuzzleSpec = from_text(&text).map_err(|error| anyhow!("{error}"))?;
-    let combinations = written.choices.iter().fold(vec![Vec::new()], |shorter, choice| {
-        let longer = |start: Vec<u8>| (0..choice.options.len() as u8).map(move |last| [&start[..], &[last]].concat());
-        shorter.into_iter().flat_map(longer).collect()
+    let spec: PuzzleSpec = from_text(&text).map_err(|error| anyhow!("{error}"))?;
+    let combinations = spec.choices.iter().fold(vec![Vec::new()], |prefixes, choice| {
+        let extend = |prefix: Vec<u8>| (0..choice.options.len() as u8).map(move |last| [&prefix[..], &[last]].concat());
+        prefixes.into_iter().flat_map(extend).collect()
     });
-    let attempts: Vec<_> = combinations.into_iter().map(|chosen| written.attempt(chosen)).collect::<Result<_>>()?;
-    let solved: Vec<_> = attempts.iter().filter(|it| !it.met.contains(&false)).map(|it| &it.chosen[..]).collect();
+    let attempts: Vec<_> = combinations.into_iter().map(|chosen| spec.attempt(chosen)).collect::<Result<_>>()?;
+    let solved: Vec<_> = attempts.iter().filter(|attempt| !attempt.met.contains(&false)).map(|attempt| &attempt.chosen[..]).collect();
     ensure!(Some(&solved[..]) == puzzle::solutions(key), "the checkers find other solutions of {key}: {solved:?}");
     ensure!(attempts[0].met.contains(&false), "doing nothing solves it");
-    Ok((written, attempts))
+    Ok((spec, attempts))
 }
 
 impl PuzzleSpec {
     fn attempt(&self, chosen: Vec<u8>) -> Result<Attempt> {
-        let values = self.choices.iter().zip(&chosen).map(|(choice, place)| &*choice.options[usize::from(*place)].0);
+        let values = self.choices.iter().zip(&chosen).map(|(choice, index)| &*choice.options[usize::from(*index)].0);
         let values = &values.collect::<Vec<_>>().join(";");
         let case = Case::open(Source { history: &self.history, values, ..Source::default() })?;
         let met = self.goals.iter().map(|goal| case.claims_hold(&goal.when)).collect::<Result<_>>()?;
@@ -78,45 +77,45 @@ impl PuzzleSpec {
     }
 }
 
-/// The puzzle as HTML.
+/// Renders the puzzle as HTML.
 ///
 /// # Errors
-/// As for [`check`].
+/// Returns an error in the same cases as [`check`].
 pub fn html(key: &str, lang: Lang) -> Result<String> {
-    let (written, attempts) = judge_all(key)?;
-    let said = |words: &Words| escaped(words.say(lang.tag()));
-    let knob = |(number, Choice { say, options }): (usize, &Choice)| {
-        let place = format!("{key}-choice{number}");
+    let (spec, attempts) = judge_all(key)?;
+    let translate = |text: &Words| escaped(text.say(lang.tag()));
+    let radio_group = |(number, Choice { say: label, options }): (usize, &Choice)| {
+        let group_id = format!("{key}-choice{number}");
         let options =
-            options.iter().enumerate().map(|(number, (_, name))| knob_button(&place, number, name.say(lang.tag())));
-        format!("<fieldset class=\"knob\"><legend>{}</legend>{}</fieldset>", said(say), options.collect::<String>())
+            options.iter().enumerate().map(|(number, (_, name))| knob_button(&group_id, number, name.say(lang.tag())));
+        format!("<fieldset class=\"knob\"><legend>{}</legend>{}</fieldset>", translate(label), options.collect::<String>())
     };
     let goal = |(goal, is_met): (&Goal, &bool)| {
-        let (class, sign, name) = if *is_met {
+        let (class, symbol, name) = if *is_met {
             ("met", '✓', lang.pick("met", "已达成"))
         } else {
             ("unmet", '✗', lang.pick("not met", "未达成"))
         };
-        format!("<li><b class=\"{class}\" role=\"img\" aria-label=\"{name}\">{sign}</b> {}</li>", said(&goal.say))
+        format!("<li><b class=\"{class}\" role=\"img\" aria-label=\"{name}\">{symbol}</b> {}</li>", translate(&goal.say))
     };
     let mut goals = String::new();
     let mut pictures = String::new();
     for (number, Attempt { chosen, case, met }) in attempts.iter().enumerate() {
-        let places: Vec<_> = chosen.iter().map(u8::to_string).collect();
-        let marks = format!("data-chosen=\"{}\"{}", places.join(","), if number == 0 { "" } else { " hidden" });
+        let indices: Vec<_> = chosen.iter().map(u8::to_string).collect();
+        let attributes = format!("data-chosen=\"{}\"{}", indices.join(","), if number == 0 { "" } else { " hidden" });
         let code = puzzle::code(key, chosen).map(|code| format!(" data-code=\"{code}\"")).unwrap_or_default();
-        goals += &format!("<ul {marks}{code}>{}</ul>", written.goals.iter().zip(met).map(goal).collect::<String>());
-        pictures += &format!("<div {marks}>{}{}</div>", case.verdict(lang), case.draw(PHONE_WIDTH, lang).svg);
+        goals += &format!("<ul {attributes}{code}>{}</ul>", spec.goals.iter().zip(met).map(goal).collect::<String>());
+        pictures += &format!("<div {attributes}>{}{}</div>", case.verdict(lang), case.draw(PHONE_WIDTH, lang).svg);
     }
     let html = format!(
         "<section class=\"exercise puzzle\" id=\"exercise\" data-exercise=\"{key}\"><p class=\"kind\">{}</p><p>{}</p>\
          <div class=\"board\"><div>{}<div class=\"goals\" role=\"status\">{goals}</div></div><div class=\"still\">{pictures}</div></div>\
          <details><summary>{}</summary><p>{}</p></details><p class=\"code\" role=\"status\" hidden>{} <code></code></p></section>",
         UiText::Exercise.translate(lang),
-        said(&written.task),
-        written.choices.iter().enumerate().map(knob).collect::<String>(),
+        translate(&spec.task),
+        spec.choices.iter().enumerate().map(radio_group).collect::<String>(),
         lang.pick("A hint", "提示"),
-        said(&written.hint),
+        translate(&spec.hint),
         UiText::Code.translate(lang),
     );
     // A blank line would end the HTML in Markdown.
@@ -128,7 +127,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_listed_solutions_are_those_of_the_checkers_and_the_page_gives_their_codes() {
+    fn page_has_a_valid_code_for_every_solution() {
         for key in puzzle::keys() {
             let html = html(key, Lang::En).unwrap();
             let codes = html.split("data-code=\"").skip(1).filter_map(|rest| rest.split('"').next());

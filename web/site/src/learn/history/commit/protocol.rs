@@ -1,4 +1,4 @@
-//! Two-phase commit as the lesson's pseudocode has it, which records a run as a script directs it.
+//! Two-phase commit, following the lesson's pseudocode. A script drives the run, which is recorded for a diagram.
 //!
 //! The model of `switchyard_explore` has no Prepare, Ack, lock or restart. That suits a search, but not a reader who compares a
 //! figure with the rules. The script chooses only what the rules leave open:
@@ -6,20 +6,20 @@
 //! | Step | What happens |
 //! | --- | --- |
 //! | `fail RM2` | RM2 will be unable to commit. |
-//! | `deliver`, `deliver RM1` | The messages on their way arrive: all, or those from and to RM1. |
+//! | `deliver`, `deliver RM1` | The messages in flight arrive: all, or those from and to RM1. |
 //! | `decide` | The coordinator decides, if the votes that it has allow that. |
-//! | `timeout` | It stops waiting for votes. |
-//! | `crash TM RM1`, `restart TM` | A node keeps only its disk. Messages on their way from or to it are lost. |
+//! | `timeout` | The coordinator stops waiting for votes. |
+//! | `crash TM RM1`, `restart TM` | A node keeps only its disk. Messages in flight from or to it are lost. |
 
 use anyhow::{Context as _, Result, bail, ensure};
 use std::mem::take;
 use switchyard_diagram::{Mark, Message, Recording, Scale, Severity, Span, Text, text};
 
-/// The lane of the coordinator.
+/// The coordinator's node index, which is also its lane in the diagram.
 pub const COORDINATOR: usize = 0;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum Kind {
+/*>>MessageKind*/ enum Kind {
     Prepare,
     Yes,
     No,
@@ -29,7 +29,7 @@ enum Kind {
     Ask,
 }
 
-/// What a node has last written to disk.
+/// The last record that a node wrote to disk.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Record {
     Prepared,
@@ -41,7 +41,7 @@ pub enum Record {
 pub struct Node {
     pub disk: Option<Record>,
     pub is_down: bool,
-    /// Its place in the recording's spans, while it holds locks.
+    /// Index into `recording.spans` of this node's lock period, while it holds locks.
     pub lock_span: Option<usize>,
     cannot_commit: bool,
 }
@@ -49,17 +49,17 @@ pub struct Node {
 pub struct Protocol {
     pub nodes: Vec<Node>,
     pub recording: Recording,
-    /// A broken rule: the coordinator commits on the first Yes.
+    /// Whether to inject a bug: the coordinator commits on the first Yes.
     commits_early: bool,
     /// The votes and acknowledgements in the coordinator's memory, with their senders.
     replies: Vec<(usize, Kind)>,
-    /// Places in the recording's messages.
+    /// The undelivered messages, each with its index into `recording.messages`.
     in_flight: Vec<(usize, Kind)>,
     now: i64,
 }
 
 impl Protocol {
-    /// Runs the steps of `script`, which are parted by commas, after the participants have done their work and been asked.
+    /// Runs the comma-separated steps of `script`, starting after the participants have locked their data and Prepare has been sent.
     pub fn run(lanes: Vec<String>, commits_early: bool, script: &str) -> Result<Self> {
         let nodes = vec![Node::default(); lanes.len()];
         let recording = Recording { scale: Scale::Steps, lanes, ..Recording::default() };
@@ -86,18 +86,18 @@ impl Protocol {
         COORDINATOR + 1..self.nodes.len()
     }
 
-    /// A step in which nothing is to be seen gets no number.
+    /// Sets the clock to one past the last recorded event, so that steps with no visible effect take no time.
     fn tick(&mut self) {
         let Recording { marks, messages, .. } = &self.recording;
-        let times = messages.iter().map(|it| it.arrived.unwrap_or(it.sent)).chain(marks.iter().map(|it| it.at));
+        let times = messages.iter().map(|message| message.arrived.unwrap_or(message.sent)).chain(marks.iter().map(|mark| mark.at));
         self.now = times.max().unwrap_or_default() + 1;
     }
 
     fn step(&mut self, step: &str) -> Result<()> {
         let mut words = step.split_whitespace();
-        // A place in a file may be filled with nothing.
+        // A step is empty if a placeholder in the script was replaced by nothing.
         let Some(verb) = words.next() else { return Ok(()) };
-        let lane = |name| self.recording.lanes.iter().position(|known| known == name).context("no such node");
+        let lane = |name| self.recording.lanes.iter().position(|candidate| candidate == name).context("no such node");
         let lanes: Vec<_> = words.map(lane).collect::<Result<_>>()?;
         let is_down = |lane: &usize| self.nodes[*lane].is_down;
         ensure!(verb != "crash" || !lanes.iter().any(is_down), "it is down already");
@@ -106,7 +106,7 @@ impl Protocol {
             "fail" => lanes.into_iter().for_each(|lane| self.nodes[lane].cannot_commit = true),
             "crash" => lanes.into_iter().for_each(|lane| self.crash(lane)),
             "restart" => lanes.into_iter().for_each(|lane| self.restart(lane)),
-            "deliver" => self.take_messages(&lanes).into_iter().for_each(|(place, kind)| self.receive(place, kind)),
+            "deliver" => self.take_messages(&lanes).into_iter().for_each(|(message_index, kind)| self.receive(message_index, kind)),
             "decide" | "timeout" => {
                 ensure!(!self.nodes[COORDINATOR].is_down, "the coordinator is down");
                 let needed = if self.commits_early { 1 } else { self.participants().len() };
@@ -126,9 +126,9 @@ impl Protocol {
         Ok(())
     }
 
-    fn receive(&mut self, place: usize, kind: Kind) {
-        let Message { from, to, .. } = self.recording.messages[place];
-        self.recording.messages[place].arrived = Some(self.now);
+    fn receive(&mut self, message_index: usize, kind: Kind) {
+        let Message { from, to, .. } = self.recording.messages[message_index];
+        self.recording.messages[message_index].arrived = Some(self.now);
         match kind {
             Kind::Prepare if self.nodes[to].cannot_commit || self.nodes[to].disk.is_some() => {
                 self.finish(to, Record::Abort);
@@ -155,17 +155,17 @@ impl Protocol {
     }
 
     fn count(&self, kind: Kind) -> usize {
-        self.replies.iter().filter(|(_, heard)| *heard == kind).count()
+        self.replies.iter().filter(|(_, received)| *received == kind).count()
     }
 
     fn decide(&mut self, decision: Record) {
         self.nodes[COORDINATOR].disk = Some(decision);
-        let tone = if decision == Record::Commit { Severity::Good } else { Severity::Plain };
-        self.mark(COORDINATOR, text!("writes {decision:?} to disk", "把 {decision:?} 写入磁盘"), tone);
+        let severity = if decision == Record::Commit { Severity::Good } else { Severity::Plain };
+        self.mark(COORDINATOR, text!("writes {decision:?} to disk", "把 {decision:?} 写入磁盘"), severity);
         self.participants().for_each(|lane| self.send_decision(lane));
     }
 
-    /// The coordinator sends the decision, if it has one.
+    /// Sends the coordinator's decision to `to`, if there is one.
     fn send_decision(&mut self, to: usize) {
         match self.nodes[COORDINATOR].disk {
             Some(Record::Commit) => self.send(COORDINATOR, to, Kind::Commit),
@@ -174,7 +174,7 @@ impl Protocol {
         }
     }
 
-    /// A participant commits or aborts. Neither can be undone, so a decision that comes again changes nothing.
+    /// Commits or aborts at a participant. The outcome is final, so a repeated decision has no effect.
     fn finish(&mut self, lane: usize, outcome: Record) {
         if matches!(self.nodes[lane].disk, Some(Record::Commit | Record::Abort)) {
             return;
@@ -200,7 +200,7 @@ impl Protocol {
     fn restart(&mut self, lane: usize) {
         self.nodes[lane].is_down = false;
         self.mark(lane, text!("restarts", "重启"), Severity::Plain);
-        // A step of its own, or the note of a lock would be drawn above that of the restart.
+        // Advance the clock, or the lock's label would be drawn above the restart's.
         self.tick();
         match (lane, self.nodes[lane].disk) {
             (COORDINATOR, None) => self.decide(Record::Abort),
@@ -235,17 +235,17 @@ impl Protocol {
         self.recording.messages.push(Message { from, to, sent: self.now, arrived: None, label: format!("{kind:?}") });
     }
 
-    /// Takes the messages from and to `lanes` out of the network; without lanes, all.
+    /// Removes and returns the in-flight messages from or to `lanes`, or all of them if `lanes` is empty.
     fn take_messages(&mut self, lanes: &[usize]) -> Vec<(usize, Kind)> {
-        let (taken, left) = take(&mut self.in_flight).into_iter().partition(|(place, _)| {
-            let Message { from, to, .. } = &self.recording.messages[*place];
+        let (taken, remaining) = take(&mut self.in_flight).into_iter().partition(|(message_index, _)| {
+            let Message { from, to, .. } = &self.recording.messages[*message_index];
             lanes.is_empty() || lanes.contains(from) || lanes.contains(to)
         });
-        self.in_flight = left;
+        self.in_flight = remaining;
         taken
     }
 
-    fn mark(&mut self, lane: usize, text: Text, tone: Severity) {
-        self.recording.marks.push(Mark { lane, at: self.now, text, tone });
+    fn mark(&mut self, lane: usize, text: Text, severity: Severity) {
+        self.recording.marks.push(Mark { lane, at: self.now, text, tone: severity });
     }
 }
