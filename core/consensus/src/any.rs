@@ -1,21 +1,19 @@
-//! A replica of any protocol, as one type: what a world holds.
+//! Enums over all protocols, so that a simulation can hold a replica of any protocol as one type.
 //!
-//! The world is written against `Protocol`, and compiled once: for [`AnyReplica`], which passes everything on. Only its `Host`
-//! is compiled for each protocol. Messages, timers, writes and reasons are sum types, too, so that all of them stay typed and can
-//! be compared. `protocols!` makes these types out of the list of protocols.
+//! The simulation is written against `Protocol` and compiled once, for [`AnyReplica`], which delegates to the replica inside. Only its `Host` is compiled for each protocol. Messages, timers, writes and decision reasons are enums too, so that all of them stay typed and can be compared. `protocols!` generates these types from the list of protocols.
 //!
-//! A trace is hashed event by event, and places in the list count: it is only appended to.
+//! A trace is hashed event by event, and the hash includes a protocol's index in that list, so the list may only be appended to.
 
 use super::Purpose;
 use serde::{Serialize, Serializer};
 
-/// The kind of a message between replicas: whose, and which.
+/// The kind of a message between replicas, identified by its protocol and its index within that protocol.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MessageName {
-    /// The protocol's place in the list.
+    /// The protocol's index in the list of protocols.
     #[doc(hidden)]
     pub protocol: u8,
-    /// The kind's place in [`super::Letter::KINDS`].
+    /// The kind's index in [`super::PeerMessage::KINDS`].
     #[doc(hidden)]
     pub kind: u8,
 }
@@ -25,12 +23,12 @@ impl MessageName {
         &super::MESSAGES[usize::from(self.protocol)][usize::from(self.kind)]
     }
 
-    /// What the literature calls it.
+    /// Returns the name of the message in the protocol's literature.
     pub fn name(self) -> &'static str {
         self.entry().0
     }
 
-    /// What it is for.
+    /// Returns the protocol-independent purpose of the message.
     pub fn purpose(self) -> Purpose {
         self.entry().1
     }
@@ -65,8 +63,7 @@ impl schemars::JsonSchema for MessageName {
     }
 }
 
-/// Makes the sum types. Each name is that of the replica's type in its module, which also has `Params`, `Timer`, `Why`,
-/// `Message`, `ENTRY` and `PROFILE`.
+/// Generates the `Any*` enums, with one variant per protocol. In each `Name(module)`, `Name` is the replica type in `module`, which must also define `Params`, `Timer`, `Why`, `Message`, `ENTRY` and `PROFILE`.
 macro_rules! protocols {
     ($($Name:ident($module:ident)),+ $(,)?) => {
         /// A replica of any protocol.
@@ -81,7 +78,7 @@ macro_rules! protocols {
         #[derive(Debug, PartialEq, Eq, Hash)]
         #[cfg_attr(feature = "serde", derive(Serialize, serde::Deserialize))]
         #[allow(missing_docs)]
-        #[repr(u64)] // without padding after its tag, it is moved as whole words
+        #[repr(u64)] // avoids padding after the tag, so that moves copy whole words
         pub enum AnyMessage<C: Value, S: Value> {
             $($Name($module::Message<C, S>)),+
         }
@@ -93,7 +90,7 @@ macro_rules! protocols {
             $($Name($module::Timer)),+
         }
 
-        /// What survives a crash, in any protocol.
+        /// The durable state of a replica of any protocol.
         #[derive(Debug, Default, PartialEq, Eq, Hash)]
         #[cfg_attr(feature = "serde", derive(Serialize, serde::Deserialize))]
         #[allow(missing_docs)]
@@ -104,7 +101,7 @@ macro_rules! protocols {
             $($Name(<$module::$Name<C, S> as Protocol>::Storage)),+
         }
 
-        /// A change of it.
+        /// An atomic update of an [`AnyStorage`].
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
         #[cfg_attr(feature = "serde", derive(Serialize, serde::Deserialize))]
         #[allow(missing_docs)]
@@ -112,14 +109,14 @@ macro_rules! protocols {
             $($Name(<$module::$Name<C, S> as Protocol>::Write)),+
         }
 
-        /// How any protocol is set up.
+        /// The parameters of any protocol.
         #[derive(Clone, Copy, Debug, PartialEq)]
         #[allow(missing_docs)]
         pub enum AnyParams {
             $($Name($module::Params)),+
         }
 
-        /// The reason of a decision of any protocol.
+        /// The reason for a decision of any protocol.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
         #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "ProtocolWhy"))]
         #[serde(untagged)]
@@ -128,12 +125,12 @@ macro_rules! protocols {
             $($Name($module::Why)),+
         }
 
-        // As derived, but with each protocol's part out of line.
+        // Equivalent to the derived implementation, except that each protocol's code is not inlined.
         impl std::hash::Hash for AnyNote {
             fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
                 std::mem::discriminant(self).hash(state);
                 match self {
-                    $(Self::$Name(why) => host::out_of_line(|| why.hash(state))),+
+                    $(Self::$Name(reason) => host::out_of_line(|| reason.hash(state))),+
                 }
             }
         }
@@ -155,26 +152,26 @@ macro_rules! protocols {
             }
         }
 
-        /// The protocols' places in the list.
+        /// The index of each protocol in the list of protocols.
         #[derive(Clone, Copy)]
-        enum Place {
+        enum ProtocolIndex {
             $($Name),+
         }
 
-        /// By protocol, the kinds of its messages.
+        /// The name and purpose of each message kind, indexed by protocol and then by kind.
         const MESSAGES: &[&[(&str, Purpose)]] = &[$(<$module::Message<(), ()> as PeerMessage>::KINDS),+];
 
-        /// The protocols as people choose them.
+        /// The policy table from which users select a protocol.
         const ENTRIES: &[switchyard_base::policy::Entry<Plan>] = &[table::NONE, $($module::ENTRY),+];
 
-        /// The protocols for readers.
+        /// The human-readable description of each protocol.
         const PROFILES: &[Profile] = &[$($module::PROFILE),+];
 
-        /// By the places of [`ENTRIES`], and apart from the prose, which a run does not need.
+        /// The term numbering of each element of [`ENTRIES`]. Stored apart from the profiles, whose texts a run does not need.
         const NUMBERINGS: &[Numbering] = &[Numbering::FromOne, $($module::PROFILE.numbering),+];
 
         impl AnyNote {
-            /// How its protocol numbers terms.
+            /// Returns the term numbering of this note's protocol.
             pub fn numbering(&self) -> Numbering {
                 match self {
                     $(Self::$Name(_) => const { $module::PROFILE.numbering }),+
@@ -221,7 +218,7 @@ macro_rules! protocols {
             }
         }
 
-        /// The handlers of [`Protocol`], for a [`Host`].
+        /// The event handlers of [`Protocol`], dispatched through a [`Host`].
         #[doc(hidden)]
         impl<C: Value, S: Value> AnyReplica<C, S> {
             #[cfg_attr(inline_hot_paths, inline(always))]
@@ -241,7 +238,7 @@ macro_rules! protocols {
                 }
             }
 
-            /// `params` names the protocol.
+            /// Passes `request` to the replica of `host`. `params` only selects the protocol.
             #[cfg_attr(inline_hot_paths, inline(always))]
             pub fn host_request(host: impl Host<Self>, params: &AnyParams, request: Request<C, S>) {
                 match params {
@@ -253,15 +250,15 @@ macro_rules! protocols {
         }
 
         impl<C: Value, S: Value> AnyMessage<C, S> {
-            /// What kind of message it is.
+            /// Returns the kind of this message.
             #[cfg_attr(inline_hot_paths, inline(always))]
             pub fn name(&self) -> MessageName {
                 match self {
-                    $(Self::$Name(message) => MessageName { protocol: Place::$Name as u8, kind: message.kind() }),+
+                    $(Self::$Name(message) => MessageName { protocol: ProtocolIndex::$Name as u8, kind: message.kind() }),+
                 }
             }
 
-            /// Whether it grants what was asked for, or refuses it; `None` when it is no such answer.
+            /// Returns whether this reply grants or refuses a request, or `None` if the message is no such reply.
             pub fn grants(&self) -> Option<bool> {
                 match self {
                     $(Self::$Name(message) => message.grants()),+
@@ -308,32 +305,32 @@ macro_rules! protocols {
         impl Reason for AnyNote {
             fn milestone(&self) -> Milestone {
                 match self {
-                    $(Self::$Name(why) => why.milestone()),+
+                    $(Self::$Name(reason) => reason.milestone()),+
                 }
             }
             fn leads_on(&self) -> bool {
                 match self {
-                    $(Self::$Name(why) => why.leads_on()),+
+                    $(Self::$Name(reason) => reason.leads_on()),+
                 }
             }
             fn key(&self) -> &'static str {
                 match self {
-                    $(Self::$Name(why) => why.key()),+
+                    $(Self::$Name(reason) => reason.key()),+
                 }
             }
             fn fields(&self) -> Vec<(&'static str, Datum)> {
                 match self {
-                    $(Self::$Name(why) => why.fields()),+
+                    $(Self::$Name(reason) => reason.fields()),+
                 }
             }
             fn is_news(&self) -> bool {
                 match self {
-                    $(Self::$Name(why) => why.is_news()),+
+                    $(Self::$Name(reason) => reason.is_news()),+
                 }
             }
         }
 
-        // Replicas of one plane run one protocol, so what comes of another is nothing that happens.
+        // All replicas of a cluster run the same protocol, so a message, timer or storage of another protocol never occurs.
         impl<C: Value, S: Value> Protocol for AnyReplica<C, S> {
             type Command = C;
             type Snapshot = S;
@@ -409,7 +406,7 @@ macro_rules! protocols {
 
             fn has_one_past(&self) -> bool {
                 match self {
-                    $(Self::$Name(hosted) => hosted.replica.has_one_past()),+
+                    $(Self::$Name(hosted) => hosted.replica.has_log_matching()),+
                 }
             }
 

@@ -5,7 +5,7 @@ use serde::{Serialize, Serializer};
 use std::fmt;
 use switchyard_base::ids::ReplicaId;
 
-/// A round and a replica, compared in this order and written `2.3` for round 2 of n3. The default is below all ballots.
+/// A Paxos ballot number: a round and a replica, compared in this order and written `2.3` for round 2 of replica n3. The default is below all ballots.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Ballot(#[cfg_attr(feature = "schema", schemars(with = "String"))] pub Term);
@@ -14,22 +14,22 @@ impl Ballot {
     /// No ballot.
     pub const NONE: Self = Self(Term(0));
 
-    /// The ballot of `owner` in `round`, counted from 1.
+    /// Creates the ballot of `owner` in `round`. Rounds are counted from 1.
     pub const fn new(round: u64, owner: ReplicaId) -> Self {
         Self(Term(round * REPLICAS_MAX as u64 + owner.0 as u64))
     }
 
-    /// Its round.
+    /// Returns the ballot's round.
     pub const fn round(self) -> u64 {
         self.0.0 / REPLICAS_MAX as u64
     }
 
-    /// The only replica that proposes in it.
+    /// Returns the only replica that may propose in this ballot.
     pub const fn owner(self) -> ReplicaId {
         ReplicaId((self.0.0 % REPLICAS_MAX as u64) as u8)
     }
 
-    /// The ballot of `owner` in the next round.
+    /// Returns the ballot of `owner` in the next round.
     #[must_use]
     pub const fn outbid(self, owner: ReplicaId) -> Self {
         Self::new(self.round() + 1, owner)

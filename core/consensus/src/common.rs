@@ -1,4 +1,4 @@
-//! The parameters that protocols with a majority and a failure timer have in common, under the same keys.
+//! Parameters shared, under the same keys, by the protocols that use majorities and a leader timeout.
 
 use super::table::{count_param, duration_param, nodes};
 use super::{AnyParams, Outbox, Plan, Protocol, Reads};
@@ -23,7 +23,7 @@ pub(super) const fn reads(default: Reads) -> Param {
     }
 }
 
-/// The values of a protocol's parameters, by their keys.
+/// A protocol's parameter definitions and their values, for look-up by key.
 #[derive(Clone, Copy)]
 pub(super) struct KeyedValues<'a>(pub &'static [Param], pub &'a Values);
 
@@ -39,16 +39,16 @@ impl KeyedValues<'_> {
     }
 }
 
-/// Timers, compaction and reads.
+/// Settings for timers, log compaction and reads that several protocols share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Common {
-    /// The shortest and the longest wait for a silent leader.
+    /// The minimum and maximum election timeout.
     pub timeout: [Duration; 2],
-    /// How often a leader sends heartbeats, and unanswered messages are sent again.
+    /// The interval at which a leader sends heartbeats and unanswered messages are retransmitted.
     pub heartbeat: Duration,
-    /// A snapshot is due after so many applied entries; 0 for never.
+    /// The number of applied entries after which a snapshot is due; 0 disables snapshots.
     pub snapshot_entries: u64,
-    /// How reads are answered. All but [`Reads::Local`] go through the log.
+    /// The read mode. All modes except [`Reads::Local`] go through the log.
     pub reads: Reads,
 }
 
@@ -60,7 +60,7 @@ impl Default for Common {
 }
 
 impl Common {
-    pub(super) fn of(values: KeyedValues<'_>) -> Self {
+    /*>>from_values*/ pub(super) fn of(values: KeyedValues<'_>) -> Self {
         Self {
             timeout: [TIMEOUT_MIN.key, TIMEOUT_MAX.key].map(|key| values.get(key, Values::duration)),
             heartbeat: values.get(HEARTBEAT.key, Values::duration),

@@ -6,43 +6,43 @@ use std::vec::Drain;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
 
-/// Something the host has to do for a replica.
+/// An action that the host must perform for a replica.
 #[derive(Clone)]
-#[repr(u8)] // a tag of its own is quicker to read than one in a niche
+#[repr(u8)] // an explicit tag is faster to read than a niche-encoded one
 pub enum Effect<P: Protocol> {
-    /// Make this durable, before any other effect of the same handler shows.
+    /// Make the write durable before any other effect of the same handler becomes visible.
     Persist(P::Write),
     /// Send `message` to another replica.
     Send {
-        /// Who gets it.
+        /// The recipient.
         to: ReplicaId,
-        /// What.
+        /// The message to send.
         message: P::Message,
     },
-    /// Call [`Protocol::on_timer`] after a delay drawn evenly from `min..=max`. Replaces a pending `timer`.
+    /// Call [`Protocol::on_timer`] after a delay drawn uniformly from `min..=max`. Replaces a pending `timer`.
     SetTimer {
-        /// Its name.
+        /// The timer to set.
         timer: P::Timer,
         /// The shortest delay.
         min: Duration,
         /// The longest delay.
         max: Duration,
     },
-    /// Forget the pending timer of this name, if there is one.
+    /// Cancel the timer if it is pending.
     CancelTimer(P::Timer),
-    /// Apply committed entries to the state machine, in order. Every entry is named once between two starts.
+    /// Apply committed entries to the state machine, in order. Each entry is delivered once between two starts of the replica.
     Apply {
-        /// The place of the first of them.
+        /// The log index of the first entry.
         first: Index,
-        /// The entries; those that are no commands of the host are among them.
+        /// The entries, including no-ops and membership changes.
         entries: Entries<P::Command>,
     },
-    /// This replica decides from here on: it leads in `term`, and everything that earlier leaders may have committed is applied.
+    /// Start acting as the leader: this replica leads in `term`, and everything that earlier leaders may have committed is applied.
     Lead {
-        /// The term in which it leads.
+        /// The term in which the replica leads.
         term: Term,
     },
-    /// Replace the state machine's state: everything up to and including `index` is in it.
+    /// Replace the state machine's state with a snapshot that covers all entries up to and including `index`.
     Restore {
         /// The last entry that the state contains.
         index: Index,
@@ -56,7 +56,7 @@ pub enum Effect<P: Protocol> {
     },
     /// The answer to a request.
     Respond(Response),
-    /// The reason of a decision.
+    /// Record the reason for a decision.
     Note(P::Note),
 }
 
@@ -77,13 +77,13 @@ impl<P: Protocol> fmt::Debug for Effect<P> {
     }
 }
 
-/// Where handlers leave their effects. One outbox serves many handlers and many replicas; its room is reused.
+/// A buffer that collects the effects of handlers. One outbox can serve many handlers and replicas, which reuses its allocation.
 #[derive(Clone, Debug)]
 pub struct Outbox<P: Protocol> {
     effects: Vec<Effect<P>>,
-    /// False when the host does not read notes.
+    /// Whether [`Effect::Note`]s are recorded.
     keeps_notes: bool,
-    /// False where messages and answers are all that is wanted.
+    /// Whether effects other than messages, responses and notes are recorded.
     keeps_all: bool,
 }
 
@@ -94,41 +94,40 @@ impl<P: Protocol> Default for Outbox<P> {
 }
 
 impl<P: Protocol> Outbox<P> {
-    /// An outbox that drops notes: for runs that are not traced.
+    /// Creates an outbox that drops notes, for runs that are not traced.
     pub fn without_notes() -> Self {
         Self { keeps_notes: false, ..Self::default() }
     }
 
-    /// An outbox that keeps messages and answers and drops all else: for replicas that live in memory only, in a host that
-    /// has no clock and looks at their logs itself.
-    pub fn of_messages() -> Self {
+    /// Creates an outbox that keeps only messages and responses. It suits in-memory replicas whose host has no clock and reads their logs directly.
+    /*>>messages_only*/ pub fn of_messages() -> Self {
         Self { keeps_notes: false, keeps_all: false, ..Self::default() }
     }
 
-    /// Says whether notes are kept from here on.
+    /// Sets whether notes are recorded from now on.
     #[doc(hidden)]
     pub fn keep_notes(&mut self, notes: bool) {
         self.keeps_notes = notes;
     }
 
-    /// An empty outbox that keeps what another one does.
+    /// Creates an empty outbox that keeps the same kinds of effects as `other`.
     pub(super) fn with_options_of<Q: Protocol>(other: &Outbox<Q>) -> Self {
         Self { effects: Vec::new(), keeps_notes: other.keeps_notes, keeps_all: other.keeps_all }
     }
 
-    /// Keeps from here on what another one does.
+    /// Makes this outbox keep the same kinds of effects as `other` from now on.
     pub(super) fn copy_options<Q: Protocol>(&mut self, other: &Outbox<Q>) {
         self.keeps_notes = other.keeps_notes;
         self.keeps_all = other.keeps_all;
     }
 
-    /// False when only messages and answers are kept, so that nothing else need be made.
+    /// Returns `false` if only messages and responses are kept, so that the caller can skip building other effects.
     #[inline]
-    pub fn is_whole(&self) -> bool {
+    /*>>keeps_all_effects*/ pub fn is_whole(&self) -> bool {
         self.keeps_all
     }
 
-    /// Takes everything out, in the order in which it was put in.
+    /// Removes and returns all effects in insertion order.
     pub fn drain(&mut self) -> Drain<'_, Effect<P>> {
         self.effects.drain(..)
     }
@@ -154,12 +153,12 @@ impl<P: Protocol> Outbox<P> {
         self.effects.clear();
     }
 
-    /// Everything, in the order in which it was put in.
+    /// Returns all effects in insertion order, consuming the outbox.
     pub fn into_effects(self) -> Vec<Effect<P>> {
         self.effects
     }
 
-    /// What is in it.
+    /// Returns the effects collected so far.
     pub fn effects(&self) -> &[Effect<P>] {
         &self.effects
     }
@@ -170,7 +169,7 @@ impl<P: Protocol> Outbox<P> {
         self.persist_with(|| write);
     }
 
-    /// The same for a write that is made in its place in the outbox, and only if it is kept.
+    /// Asks for the result of `write` to be made durable. The write is constructed in place, and only if this outbox keeps writes.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn persist_with(&mut self, write: impl FnOnce() -> P::Write) {
         if self.keeps_all {
@@ -184,13 +183,13 @@ impl<P: Protocol> Outbox<P> {
         self.put(|| Effect::Send { to, message });
     }
 
-    /// Sends a message that is made in its place in the outbox: cheaper than one that is moved there.
+    /// Sends the result of `message`, constructing it in place, which is cheaper than moving it into the outbox.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn send_with(&mut self, to: ReplicaId, message: impl FnOnce() -> P::Message) {
         self.put(|| Effect::Send { to, message: message() });
     }
 
-    /// Sets a timer to something between `min` and `max`.
+    /// Sets `timer` to a delay between `min` and `max`.
     #[inline]
     pub fn set_timer(&mut self, timer: P::Timer, min: Duration, max: Duration) {
         if self.keeps_all {
@@ -213,7 +212,7 @@ impl<P: Protocol> Outbox<P> {
         }
     }
 
-    /// Says that this replica decides from here on.
+    /// Announces that this replica acts as the leader of `term` from now on.
     pub fn lead(&mut self, term: Term) {
         if self.keeps_all {
             self.put(|| Effect::Lead { term });
@@ -240,7 +239,7 @@ impl<P: Protocol> Outbox<P> {
         self.put(|| Effect::Respond(response));
     }
 
-    /// Notes the reason of a decision.
+    /// Records the reason for a decision.
     #[inline]
     pub fn note(&mut self, note: P::Note) {
         if self.keeps_notes {
@@ -248,10 +247,10 @@ impl<P: Protocol> Outbox<P> {
         }
     }
 
-    /// Makes room first, so that the effect is built in its place and not copied there.
+    /// Appends an effect. Reserves capacity first, so that the effect is constructed in place and not copied.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    fn put(&mut self, effect: impl FnOnce() -> Effect<P>) {
-        // After a loop the compiler knows that there is room, and drops the check in `push`.
+    /*>>push_with*/ fn put(&mut self, effect: impl FnOnce() -> Effect<P>) {
+        // The loop proves to the compiler that there is spare capacity, so it drops the check in `push`.
         while self.effects.len() == self.effects.capacity() {
             self.effects.reserve(1);
         }

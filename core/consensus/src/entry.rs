@@ -1,4 +1,4 @@
-//! Entries of the log, and shared runs of them.
+//! Log entries, and reference-counted slices of them.
 
 use super::{Membership, SessionId, Term};
 use serde::Serialize;
@@ -7,78 +7,77 @@ use std::hash::{Hash, Hasher};
 use std::ops::Deref;
 use std::sync::Arc;
 
-/// Who proposed a command, and as which of its own: what tells a retry from a new command.
+/// The client session and serial number of a command, which distinguish a retry from a new command.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[cfg_attr(feature = "serde", derive(serde::Deserialize))]
 pub struct Stamp {
     /// The client's session.
     pub session: SessionId,
-    /// The command's number in that session, counted from 1; 0 for commands that may be applied twice.
+    /// The command's serial number in its session, counted from 1; 0 for commands that may be applied twice.
     pub serial: u32,
-    /// The lowest number of the session that its client still waits for: everything below is answered.
+    /// The lowest serial number for which the client still awaits a reply. All lower ones have been answered.
     pub unanswered: u32,
 }
 
-/// What an entry says.
+/// The content of a log entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(Serialize, serde::Deserialize))]
 #[repr(u32)] // the fields of all variants begin at one offset, and are copied as aligned words
 pub enum Payload<C> {
-    /// Nothing: a new leader's first entry, which lets it commit what came before.
+    /// A no-op: a new leader's first entry, which lets it commit earlier entries.
     Noop,
     /// A command for the state machine.
     Command {
-        /// Who proposed it.
+        /// The proposing client's session and serial number.
         stamp: Stamp,
         /// The command.
         command: C,
     },
-    /// The members from here on.
+    /// The cluster membership from this entry on.
     Membership(Membership),
 }
 
-/// One entry of the log. Its index is its place.
+/// A log entry. The index is not stored but follows from the position in the log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(Serialize, serde::Deserialize))]
 pub struct Entry<C> {
-    /// The term of the leader that made it.
+    /// The term of the leader that created the entry.
     pub term: Term,
-    /// What it says.
+    /// The entry's content.
     pub payload: Payload<C>,
 }
 
 impl<C> Entry<C> {
-    /// The host's command; `None` for an entry of the protocol's own.
+    /// Returns the state machine command, or `None` for a no-op or a membership change.
     pub fn command(&self) -> Option<&C> {
         if let Payload::Command { command, .. } = &self.payload { Some(command) } else { None }
     }
 }
 
-/// Consecutive entries that logs and messages share: of several, a clone or a cut copies none. A single entry stands
-/// alone and is copied, which for small commands costs less than sharing it; make large commands cheap to clone.
+/// Consecutive entries that logs and messages share. Several entries are reference-counted, so cloning or slicing copies none. A single entry is stored inline and cloned, which for small commands costs less than sharing it; make large commands cheap to clone.
 #[derive(Clone)]
 pub struct Entries<C>(Run<C>);
 
 #[derive(Clone)]
-enum Run<C> {
+/*>>Repr*/ enum Run<C> {
     Empty,
     One(Entry<C>),
-    /// Invariant: `from < to`, and both are within the slice.
+    /// The range `from..to` of `shared`. Invariant: `from < to`, and both are within the slice.
     Many {
         shared: Arc<[Entry<C>]>,
         from: u32,
         to: u32,
-        /// The term of all of them, where they are known to be commands of one term.
+        /// The common term of the entries, if all are known to be commands of one term.
         commands_term: Option<Term>,
     },
 }
 
-/// Commands that are proposed together. They are made as the entries that they will be, and get their term from the leader.
+/// Commands that are proposed together. They are already stored as log entries, whose term the leader fills in.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Batch<C>(Arc<[Entry<C>]>);
 
 impl<C> FromIterator<(Stamp, C)> for Batch<C> {
-    /// From an iterator of known length it takes one allocation.
+    /// Collects the commands, with a single allocation if the iterator's length is known.
     fn from_iter<I: IntoIterator<Item = (Stamp, C)>>(commands: I) -> Self {
         let entry = |(stamp, command)| Entry { term: Term(0), payload: Payload::Command { stamp, command } };
         Self(commands.into_iter().map(entry).collect())
@@ -86,7 +85,7 @@ impl<C> FromIterator<(Stamp, C)> for Batch<C> {
 }
 
 impl<C: Clone> Batch<C> {
-    /// The entries, in `term`.
+    /// Converts the batch into log entries of `term`.
     pub fn in_term(mut self, term: Term) -> Entries<C> {
         Arc::make_mut(&mut self.0).iter_mut().for_each(|entry| entry.term = term);
         Entries::shared(self.0, Some(term))
@@ -94,12 +93,12 @@ impl<C: Clone> Batch<C> {
 }
 
 impl<C> Entries<C> {
-    /// No entries, and no allocation.
+    /// Creates an empty sequence without allocating.
     pub const fn empty() -> Self {
         Self(Run::Empty)
     }
 
-    /// One entry, and no allocation.
+    /// Creates a sequence of one entry without allocating.
     pub const fn one(entry: Entry<C>) -> Self {
         Self(Run::One(entry))
     }
@@ -111,9 +110,9 @@ impl<C> Entries<C> {
         }
     }
 
-    /// The term of all of them, where they are known to be commands of one term without looking at each.
+    /// Returns the common term of the entries, if it is known without a scan that all are commands of one term.
     #[inline]
-    pub fn commands_of(&self) -> Option<Term> {
+    /*>>commands_term*/ pub fn commands_of(&self) -> Option<Term> {
         match &self.0 {
             Run::Many { commands_term, .. } => *commands_term,
             Run::Empty | Run::One(_) => None,
@@ -125,10 +124,10 @@ impl<C> Entries<C> {
         if let Run::One(entry) = &self.0 { Some(entry) } else { None }
     }
 
-    /// The entry, where it is a single one.
+    /// Returns the single entry that is stored inline.
     ///
     /// # Errors
-    /// The entries, where they are none or several.
+    /// Returns `self` as the error if it is empty or a shared slice of entries.
     #[inline]
     pub fn into_single(self) -> Result<Entry<C>, Self> {
         match self.0 {
@@ -137,7 +136,7 @@ impl<C> Entries<C> {
         }
     }
 
-    /// Keeps those from place `from` on, `count` at most.
+    /// Keeps at most `count` entries, starting at offset `from`.
     pub fn keep(&mut self, from: usize, count: usize) {
         if from == 0 && count >= self.len() {
             return;
@@ -154,28 +153,28 @@ impl<C> Entries<C> {
         }
     }
 
-    /// Keeps the first `count`.
+    /// Keeps the first `count` entries.
     pub fn truncate(&mut self, count: usize) {
         self.keep(0, count);
     }
 
-    /// Drops the first `count`.
+    /// Drops the first `count` entries.
     pub fn advance(&mut self, count: usize) {
         self.keep(count, usize::MAX);
     }
 }
 
 impl<C: Clone> Entries<C> {
-    /// Those from place `from` on, `count` at most.
+    /// Returns at most `count` entries, starting at offset `from`.
     #[inline]
     #[must_use]
     pub fn cut(&self, from: usize, count: usize) -> Self {
         match &self.0 {
             Run::One(entry) if from == 0 && count > 0 => Self(Run::One(entry.clone())),
             Run::Many { .. } => {
-                let mut cut = self.clone();
-                cut.keep(from, count);
-                cut
+                let mut slice = self.clone();
+                slice.keep(from, count);
+                slice
             }
             _ => Self::empty(),
         }
@@ -183,7 +182,7 @@ impl<C: Clone> Entries<C> {
 }
 
 impl<C: Clone> Entries<C> {
-    /// Copies of these.
+    /// Creates a sequence by cloning `entries`.
     pub fn copied(entries: &[Entry<C>]) -> Self {
         match entries {
             [entry] => Self::one(entry.clone()),
@@ -205,7 +204,7 @@ impl<C> Deref for Entries<C> {
 }
 
 impl<C> FromIterator<Entry<C>> for Entries<C> {
-    /// From an iterator of known length it takes one allocation.
+    /// Collects the entries, with a single allocation if the iterator's length is known.
     fn from_iter<I: IntoIterator<Item = Entry<C>>>(entries: I) -> Self {
         Self::shared(entries.into_iter().collect(), None)
     }

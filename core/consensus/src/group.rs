@@ -3,16 +3,16 @@
 use super::{Boot, Index, Outbox, PeerView, Protocol, REPLICAS_MAX, ReplicaSet, Votes, quorum};
 use switchyard_base::ids::ReplicaId;
 
-/// A replica and the members.
+/// A replica's own ID and the members of its cluster.
 #[derive(Clone, Copy, Debug, Hash)]
 pub struct Group {
     pub id: ReplicaId,
-    /// Invariant: `id` is among them.
+    /// All members. Invariant: contains `id`.
     pub all: ReplicaSet,
 }
 
 impl Group {
-    pub fn of<P: Protocol>(boot: &Boot<P>) -> Self {
+    /*>>from_boot*/ pub fn of<P: Protocol>(boot: &Boot<P>) -> Self {
         Self { id: boot.id, all: boot.membership.voters.with(boot.id) }
     }
 
@@ -25,31 +25,31 @@ impl Group {
     }
 
     #[inline]
-    pub fn is_majority(self, some: ReplicaSet) -> bool {
-        some.len() >= quorum::majority(self.all.len())
+    pub fn is_majority(self, replicas: ReplicaSet) -> bool {
+        replicas.len() >= quorum::majority(self.all.len())
     }
 
-    /// A campaign that these replicas support so far.
+    /// Returns the tally of an election in which `granted` have voted yes and all other members are pending.
     pub fn votes(self, granted: ReplicaSet) -> Votes {
         Votes { granted, refused: ReplicaSet::EMPTY, pending: self.all.difference(granted) }
     }
 }
 
-/// How far each replica has acknowledged a leader's log.
+/// The highest index of the leader's log that each replica has acknowledged.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Acks([Index; REPLICAS_MAX]);
 
 impl Acks {
-    pub fn of(&self, replica: ReplicaId) -> Index {
+    /*>>get*/ pub fn of(&self, replica: ReplicaId) -> Index {
         self.0[replica.index()]
     }
 
-    /// An acknowledgement that comes late lowers nothing.
+    /// Records that `replica` has acknowledged `index`. A late acknowledgement never lowers the recorded index.
     pub fn raise(&mut self, replica: ReplicaId, index: Index) {
         self.0[replica.index()] = self.of(replica).max(index);
     }
 
-    /// How far a majority has a log that ends at `last` on the leader.
+    /// Returns the highest index that a majority has, given that the leader's log ends at `last`.
     pub fn majority_index(&self, group: Group, last: Index) -> Index {
         let reached = |id| if id == group.id { last } else { self.of(id) };
         quorum::reached_by(group.all, reached).unwrap_or(last).min(last)

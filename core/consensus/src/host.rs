@@ -1,12 +1,12 @@
-//! Hosting: the traits by which a host is compiled for each protocol of the sum that `any` makes.
+//! Traits that let a host, the code that drives a replica, be monomorphized for each protocol inside `AnyReplica`.
 
 use super::{Effect, Outbox, Protocol};
 use std::hash::{Hash, Hasher};
 
-/// A protocol whose effects become those of the sum: one of the list, or the sum itself.
+/// A protocol whose effects convert into those of `AnyReplica`: a concrete protocol, or `AnyReplica` itself.
 #[allow(missing_docs)]
 pub trait IntoAny: Protocol {
-    /// The sum of all protocols over the same commands.
+    /// The enum of all protocols with the same command and snapshot types.
     type Any: Protocol<Command = Self::Command, Snapshot = Self::Snapshot>;
 
     fn any_message(message: Self::Message) -> <Self::Any as Protocol>::Message;
@@ -14,9 +14,9 @@ pub trait IntoAny: Protocol {
     fn any_write(write: Self::Write) -> <Self::Any as Protocol>::Write;
     fn any_note(note: Self::Note) -> <Self::Any as Protocol>::Note;
 
-    /// Moves all effects into an outbox of the sum.
-    fn forward_effects(own: &mut Outbox<Self>, out: &mut Outbox<Self::Any>) {
-        for effect in own.drain() {
+    /// Converts all effects of `source` and moves them into `out`.
+    fn forward_effects(source: &mut Outbox<Self>, out: &mut Outbox<Self::Any>) {
+        for effect in source.drain() {
             match effect {
                 Effect::Persist(write) => out.persist(Self::any_write(write)),
                 Effect::Send { to, message } => out.send_with(to, || Self::any_message(message)),
@@ -33,14 +33,13 @@ pub trait IntoAny: Protocol {
     }
 }
 
-/// A protocol of the list.
+/// A concrete protocol that is a variant of `AnyReplica`.
 pub trait Member: IntoAny {
-    /// The replica inside the sum; `None` when it runs another protocol.
+    /// Returns the replica inside `any`, or `None` if it runs another protocol.
     fn hosted(any: &mut Self::Any) -> Option<&mut Hosted<Self>>;
 }
 
-/// A host that is compiled for each protocol of the sum `A`. It gets effects in the protocol's own types, without a copy, and asks
-/// the replica without a `match` on the protocol.
+/// A host that is compiled for each protocol of the enum `A`. It gets effects in the protocol's own types, without a copy, and queries the replica without a `match` on the protocol.
 pub trait Host<A: Protocol> {
     /// Calls `handler` on the replica, if it runs `P`, and performs the effects.
     fn step<P>(self, handler: impl FnOnce(&mut P, &mut Outbox<P>))
@@ -48,12 +47,12 @@ pub trait Host<A: Protocol> {
         P: Member<Any = A, Command = A::Command, Snapshot = A::Snapshot>;
 }
 
-/// A replica, and the outbox that its handlers fill, whose room is used again.
+/// A replica and the reusable outbox that its handlers fill.
 #[derive(Debug)]
 pub struct Hosted<P: Protocol> {
-    /// The state machine.
+    /// The replica's protocol state.
     pub replica: P,
-    /// `None` before the first step, and while a host holds it. Invariant: empty between steps.
+    /// The outbox; `None` before the first step and while a host has taken it. Invariant: empty between steps.
     pub out: Option<Box<Outbox<P>>>,
 }
 
@@ -69,7 +68,7 @@ impl<P: Protocol + Hash> Hash for Hosted<P> {
     }
 }
 
-/// Does `work` out of line: a run has one protocol, and the code of the others stays out of its way.
+/// Calls `work` without inlining it. A run uses only one protocol, so this keeps the code of the others off its hot path.
 #[inline(never)]
 pub(super) fn out_of_line<T>(work: impl FnOnce() -> T) -> T {
     work()
@@ -78,18 +77,18 @@ pub(super) fn out_of_line<T>(work: impl FnOnce() -> T) -> T {
 impl<P: Member> Hosted<P> {
     #[inline(never)]
     pub(super) fn start(start: impl FnOnce(&mut Outbox<P>) -> P, out: &mut Outbox<P::Any>) -> Self {
-        let mut own = Outbox::with_options_of(out);
-        let replica = start(&mut own);
-        P::forward_effects(&mut own, out);
+        let mut typed_outbox = Outbox::with_options_of(out);
+        let replica = start(&mut typed_outbox);
+        P::forward_effects(&mut typed_outbox, out);
         Self { replica, out: None }
     }
 
-    /// Calls a handler. Out of line, like [`out_of_line`].
+    /// Calls `handler` and forwards its effects to `out`. Never inlined, for the same reason as [`out_of_line`].
     #[inline(never)]
     pub(super) fn call(&mut self, out: &mut Outbox<P::Any>, handler: impl FnOnce(&mut P, &mut Outbox<P>)) {
-        let own = self.out.get_or_insert_default();
-        own.copy_options(out);
-        handler(&mut self.replica, own);
-        P::forward_effects(own, out);
+        let typed_outbox = self.out.get_or_insert_default();
+        typed_outbox.copy_options(out);
+        handler(&mut self.replica, typed_outbox);
+        P::forward_effects(typed_outbox, out);
     }
 }

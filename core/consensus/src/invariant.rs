@@ -11,11 +11,11 @@ use switchyard_base::ids::ReplicaId;
 pub enum Invariant {
     /// At most one leader is elected in a term (Raft, figure 3).
     ElectionSafety,
-    /// A leader never overwrites or cuts its own log (Raft, figure 3).
+    /// A leader never overwrites or truncates its own log (Raft, figure 3).
     LeaderAppendOnly,
-    /// Two logs with an entry of the same index and term are the same up to there (Raft, figure 3).
+    /// Two logs with an entry of the same index and term are identical up to that entry (Raft, figure 3).
     LogMatching,
-    /// What was committed in a term is in the logs of the leaders of all later terms (Raft, figure 3).
+    /// An entry committed in a term is in the logs of the leaders of all later terms (Raft, figure 3).
     LeaderCompleteness,
     /// No two replicas apply different entries at the same index (Raft, figure 3).
     StateMachineSafety,
@@ -23,14 +23,14 @@ pub enum Invariant {
     ExactlyOnce,
     /// Only the latest attempt of a task is recorded as done.
     Fencing,
-    /// A replica holds nothing of a ballot, epoch or view above the one that it has promised.
+    /// A replica holds no data from a ballot, epoch or view above the one that it has promised.
     PeriodOrder,
     /// At most one replica serves under a lease at any moment.
     OneLease,
 }
 
 impl Invariant {
-    /// Those that every protocol has.
+    /// The invariants that every protocol guarantees.
     pub const COMMON: [Self; 6] = [
         Self::ElectionSafety,
         Self::LeaderAppendOnly,
@@ -40,7 +40,7 @@ impl Invariant {
         Self::Fencing,
     ];
 
-    /// All of them.
+    /// All invariants.
     pub const ALL: [Self; 9] = [
         Self::ElectionSafety,
         Self::LeaderAppendOnly,
@@ -60,10 +60,10 @@ impl Invariant {
 pub struct Violation {
     /// The violated invariant.
     pub invariant: Invariant,
-    /// The replica whose step broke it.
+    /// The replica whose step violated the invariant.
     pub replica: ReplicaId,
-    /// Its term then.
+    /// The replica's term at the time of the violation.
     pub term: Term,
-    /// The entry that it is about; 0 when it is about none.
+    /// The index of the affected log entry; 0 if no entry is involved.
     pub index: Index,
 }

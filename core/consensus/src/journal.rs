@@ -1,34 +1,34 @@
-//! A log without holes behind a checkpoint: as a disk keeps it, as a message carries it, and as a replica executes it.
+//! A gapless log that follows a checkpoint, in three forms: on disk (`Journal`), in a message (`Suffix`), and in a replica that applies it (`Executor`).
 
 use super::{Entries, Index, Log, Outbox, Protocol, Role, Status, Stored, Term, Value};
 use switchyard_base::ids::ReplicaId;
 
-/// The state machine after an entry. It stands for the log up to there.
+/// A snapshot of the state machine, which replaces the log up to and including `index`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Checkpoint<S> {
-    /// The last entry in it.
+    /// The index of the last entry that the snapshot covers.
     pub index: Index,
-    /// That entry's term.
+    /// The term of the entry at `index`.
     pub term: Term,
-    /// The state.
+    /// The state machine's state.
     pub state: S,
 }
 
-/// The end of a log.
+/// The tail of a log, as sent to another replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Suffix<C, S> {
-    /// The state at `previous`, if entries that were asked for are compacted.
+    /// The state at `previous`, if some of the requested entries have been compacted.
     pub checkpoint: Option<Checkpoint<S>>,
-    /// The entry before the first.
+    /// The index that precedes the first of `entries`.
     pub previous: Index,
     /// The entries.
     pub entries: Entries<C>,
 }
 
 impl<C, S> Suffix<C, S> {
-    /// Where the log ends.
+    /// Returns the last index of the log.
     pub fn last(&self) -> Index {
         self.previous.plus(self.entries.len())
     }
@@ -38,11 +38,11 @@ impl<C, S> Suffix<C, S> {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Edit<C, S> {
-    /// Entries follow the last.
+    /// Appends entries to the log.
     Append(Entries<C>),
-    /// The log gets another end.
+    /// Replaces the tail of the log.
     Replace(Box<Suffix<C, S>>),
-    /// A checkpoint takes the place of the log's beginning.
+    /// Replaces a prefix of the log with a checkpoint.
     Compact(Checkpoint<S>),
 }
 
@@ -97,7 +97,7 @@ impl<C: Value, S: Value> Journal<C, S> {
 #[doc(hidden)]
 pub struct Executor<C, S> {
     journal: Journal<C, S>,
-    /// Invariant: only grows, and is in the log or its base.
+    /// The commit index. Invariant: it only grows, and is an index in the log or the log's base index.
     commit: Index,
     snapshot_entries: u64,
 }
@@ -130,7 +130,7 @@ impl<C: Value, S: Value> Executor<C, S> {
         Status { role, term, leader, commit: self.commit, base: self.log().base_index(), last: self.last() }
     }
 
-    /// Everything after `index`.
+    /// Returns the entries after `index`, with the checkpoint if some of them have been compacted.
     pub fn suffix_after(&self, index: Index) -> Box<Suffix<C, S>> {
         let previous = index.clamp(self.log().base_index(), self.last());
         let checkpoint = self.journal.checkpoint.clone().filter(|_| index < previous);
@@ -141,8 +141,7 @@ impl<C: Value, S: Value> Executor<C, S> {
         self.journal.log.append(self.last(), entries);
     }
 
-    /// Takes the end of another log in place of its own, and returns the same change for a disk. Applied entries stay.
-    /// The suffix has a checkpoint or begins within this log.
+    /// Replaces the tail of the log with `suffix`, and returns the edit to persist. Applied entries are kept. `suffix` must have a checkpoint or begin within this log.
     pub fn replace<P: Protocol<Snapshot = S>>(
         &mut self,
         mut suffix: Box<Suffix<C, S>>,
@@ -159,7 +158,7 @@ impl<C: Value, S: Value> Executor<C, S> {
         Edit::Replace(suffix)
     }
 
-    /// Commits and applies up to `index`, as far as the log goes. False if nothing is new.
+    /// Commits and applies entries up to `index` or the end of the log. Returns whether the commit index advanced.
     pub fn execute<P: Protocol<Command = C>>(&mut self, index: Index, out: &mut Outbox<P>) -> bool {
         let index = index.min(self.last());
         if index <= self.commit {
@@ -178,7 +177,7 @@ impl<C: Value, S: Value> Executor<C, S> {
         true
     }
 
-    /// Cuts the log up to an applied entry, and returns the same change for a disk.
+    /// Replaces the log up to the applied entry at `index` with the snapshot `state`, and returns the edit to persist.
     pub fn compact(&mut self, index: Index, state: S) -> Option<Edit<C, S>> {
         let term = self.log().term_at(index).filter(|_| index > self.log().base_index() && index <= self.commit)?;
         let edit = Edit::Compact(Checkpoint { index, term, state });

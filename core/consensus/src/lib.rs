@@ -1,9 +1,6 @@
-//! Consensus protocols: the interface that they share. Their replicas agree on one log of commands.
+//! Consensus protocols and their common interface. The replicas of a protocol agree on one log of commands.
 //!
-//! A [`Protocol`] is a state machine without input or output: the host (a world, a test, a bench) hands it messages,
-//! due timers and requests, and carries out the [`Effect`]s that it finds in the [`Outbox`] afterwards. There is no
-//! clock here, no network, no randomness and no disk: a timer is a range from which the host draws, a message is a value,
-//! and what must survive a crash leaves as [`Effect::Persist`].
+//! A [`Protocol`] is a sans-IO state machine. The host (a simulation, a test, a benchmark) passes it messages, due timers and requests, and then performs the [`Effect`]s in the [`Outbox`]. This crate has no clock, network, randomness or disk: a timer is a range from which the host draws a delay, a message is a value, and state that must survive a crash is emitted as [`Effect::Persist`].
 //!
 //! # The host's contract
 //!
@@ -59,22 +56,16 @@
 //!
 //! # Guarantees
 //!
-//! What the host may rely on, whatever the protocol:
+//! The host may rely on the following with every protocol:
 //!
-//! 1. A leader decides from [`Effect::Lead`] on, which comes after everything that earlier leaders may have committed is
-//!    applied. No entry of the log says so: not every protocol writes one.
-//! 2. A place in the log and the term of its entry name one proposal for ever. A protocol whose later leaders propose an old
-//!    value again keeps the term in which it was proposed first, so whatever is known of the proposal stays known.
-//! 3. [`Status`] and the words beside it mean the same of every protocol. [`ReplicaView`] is what every replica shows, and
-//!    [`Details`] are its fields under their own names.
-//! 4. Traces are compared by their hashes: variants of reasons, kinds of messages and protocols are only appended.
+//! 1. A leader may act from [`Effect::Lead`] on, which comes after everything that earlier leaders may have committed is applied. No log entry marks this point, because not every protocol writes one.
+//! 2. A log index and the term of its entry identify one proposal for ever. A protocol whose later leaders propose an old value again keeps the term of the first proposal, so the proposal keeps its identity.
+//! 3. [`Status`] and the other shared types have the same meaning in every protocol. [`ReplicaView`] is the state that every replica exposes, and [`Details`] lists its fields under their protocol-specific names.
+//! 4. Traces are compared by their hashes, so reason variants, message kinds and protocols are only ever appended.
 //!
-//! A protocol is a folder with its replica, `Params`, `Timer`, `Message`, `Why`, `ENTRY` and `PROFILE`, and two lines
-//! below. It may build on `log`, `ballot`, `common` (parameters), `group` (majorities), `journal` (checkpoints, applying) and
-//! `serve` (requests).
+//! A protocol is a module with its replica type, `Params`, `Timer`, `Message`, `Why` (the reasons for its decisions), `ENTRY` and `PROFILE`, registered in this file by a `mod` line and a line in `protocols!`. It may build on `log`, `ballot`, `common` (parameters), `group` (majorities), `journal` (checkpoints, applying) and `serve` (requests).
 //!
-//! It must not know a clock, a network, a disk or the scheduler.
-//! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
+//! The crate must not depend on a clock, a network, a disk or the scheduler. Programs use it through the crate `switchyard`, whose documentation gives an overview of all crates; on its own it promises no compatibility.
 
 pub mod quorum;
 pub mod raft;
@@ -131,7 +122,7 @@ use std::fmt::Debug;
 use std::hash::Hash;
 use switchyard_base::ids::ReplicaId;
 
-// The released name.
+// `Letter` is the name in earlier releases, kept for compatibility.
 pub use self::PeerMessage as Letter;
 
 any::protocols! {
@@ -149,14 +140,14 @@ any::protocols! {
 #[serde(transparent)]
 pub struct Term(pub u64);
 
-/// A place in the log, counted from 1; 0 is before the first entry.
+/// A log index, counted from 1; 0 is before the first entry.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(transparent)]
 pub struct Index(pub u64);
 
 impl Term {
-    /// The term after this one.
+    /// Returns the following term.
     #[must_use]
     pub const fn next(self) -> Self {
         Self(self.0 + 1)
@@ -164,28 +155,28 @@ impl Term {
 }
 
 impl Index {
-    /// Before the first entry.
+    /// The index before the first entry.
     pub const ZERO: Self = Self(0);
 
-    /// The place after this one.
+    /// Returns the following index.
     #[must_use]
     pub const fn next(self) -> Self {
         Self(self.0 + 1)
     }
 
-    /// The place before this one; that of 0 is 0.
+    /// Returns the preceding index, saturating at 0.
     #[must_use]
     pub const fn previous(self) -> Self {
         Self(self.0.saturating_sub(1))
     }
 
-    /// The place `entries` further on.
+    /// Returns this index advanced by `entries`.
     #[must_use]
     pub const fn plus(self, entries: usize) -> Self {
         Self(self.0 + entries as u64)
     }
 
-    /// How many places this one is behind `earlier`; 0 when it is not.
+    /// Returns `self - earlier`, saturating at 0.
     pub const fn since(self, earlier: Self) -> u64 {
         self.0.saturating_sub(earlier.0)
     }
@@ -203,85 +194,89 @@ impl fmt::Display for Index {
     }
 }
 
-/// What commands and snapshots have to be.
+/// The trait bounds required of commands and snapshots.
 pub trait Value: Clone + Eq + Hash + Debug + 'static {}
 
 impl<T: Clone + Eq + Hash + Debug + 'static> Value for T {}
 
-/// What a replica starts from.
+/// The inputs for starting or restarting a replica.
 #[derive(Clone, Debug)]
 pub struct Boot<P: Protocol> {
-    /// Which replica it is.
+    /// The replica's ID.
     pub id: ReplicaId,
-    /// How the protocol is set up; the same for all replicas, as a rule.
+    /// The protocol's parameters, normally the same for all replicas.
     pub params: P::Params,
     /// The members before the first change of membership. A replica that joins later starts with an empty set and
     /// learns the members from the leader.
     pub membership: Membership,
-    /// What was durable when it stopped; the default on the first start.
+    /// The state that was durable when the replica stopped; the default on the first start.
     pub storage: P::Storage,
 }
 
-/// A replica of a consensus protocol, sans-IO. The module's head has the contract.
+/// A sans-IO replica of a consensus protocol. The crate documentation states the host's contract.
 pub trait Protocol: Clone + Debug + 'static {
-    /// What the log holds: a command of the replicated state machine.
+    /// A command of the replicated state machine, as stored in the log.
     type Command: Value;
     /// The state machine's state, in a form that is cheap to clone, such as an `Arc`.
     type Snapshot: Value;
-    /// What replicas send to one another.
+    /// A message between replicas.
     type Message: Value;
-    /// Names of timers.
+    /// The identifier of a timer.
     type Timer: Named;
-    /// What survives a crash.
+    /// The durable state, which survives a crash.
     type Storage: Value + Default;
-    /// A change of the storage, atomic.
+    /// An atomic update of the storage.
     type Write: Value;
-    /// What can be set.
+    /// The protocol's parameters.
     type Params: Settings;
-    /// The reason of a decision, as data.
+    /// The reason for a decision, as data.
     type Note: Reason;
 
     /// Starts or restarts a replica.
     fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self;
 
-    /// Switches on a mistake that [`Self::Params`] cannot name, because a released struct takes no more fields. The host calls
-    /// it after each start with the value of the parameter [`MISTAKE`]; other keys are ignored.
+    /// Enables a deliberate protocol bug that [`Self::Params`] cannot express, because a released struct cannot gain fields. The host calls this after each start with the value of the parameter [`MISTAKE`]; the keys of other mistakes are ignored.
     fn break_rule(&mut self, _mistake: &str) {}
 
-    /// A message from another replica arrived.
+    /// Handles a message from another replica.
     fn on_message(&mut self, from: ReplicaId, message: Self::Message, out: &mut Outbox<Self>);
 
-    /// A timer that was set, and not cancelled or set anew, is due.
+    /// Handles the expiry of a timer that has not been cancelled or reset since it was set.
     fn on_timer(&mut self, timer: Self::Timer, out: &mut Outbox<Self>);
 
-    /// A local client or the host makes a request.
+    /// Handles a request from a local client or the host.
     fn on_request(&mut self, request: Request<Self::Command, Self::Snapshot>, out: &mut Outbox<Self>);
 
-    /// Its role, term and log positions, in a form that all protocols share.
+    /// Returns the replica's role, term and log indices, in a form that all protocols share.
     fn status(&self) -> Status;
 
-    /// The term of the entry at `index`, or of the last one that was cut off; `None` where nothing is known.
+    /// Returns the term of the entry at `index`, which may be the last compacted entry, or `None` if it is unknown.
     fn term_at(&self, index: Index) -> Option<Term>;
 
-    /// The entry at `index`.
+    /// Returns the entry at `index`.
     fn entry(&self, index: Index) -> Option<&Entry<Self::Command>>;
 
-    /// True where two logs that have the same entry are the same up to there.
+    /// Returns whether the protocol guarantees Log Matching. Implementations override this method, and callers use its clearer name, [`Self::has_log_matching`].
     fn has_one_past(&self) -> bool {
-        true
-    }
+    true
+}
 
-    /// A violated invariant of this protocol, apart from those that all protocols have.
+/// Returns whether the protocol guarantees Log Matching: logs that share an entry agree on all earlier entries.
+fn has_log_matching(&self) -> bool {
+    self.has_one_past()
+}
+
+    /// Returns a protocol-specific invariant that this replica violates, if any. The invariants common to all protocols are not checked here.
     fn broken(&self) -> Option<Invariant> {
         None
     }
 
-    /// The timer that ends a lease which is running. A leader that has one counts on being the only leader at this moment.
+    /// Returns the timer that ends the active lease, if any. A leader that holds a lease relies on being the only leader.
     fn lease(&self) -> Option<Self::Timer> {
         None
     }
 
-    /// True while it has lost its log in a crash, and takes part in nothing until others have told it.
+    /// Returns whether the replica has lost its log in a crash and is inactive until it has recovered the log from other replicas.
     fn is_recovering(&self) -> bool {
         false
     }
@@ -291,10 +286,10 @@ pub trait Protocol: Clone + Debug + 'static {
         self.status().last
     }
 
-    /// This moment as plain data.
+    /// Returns the replica's current state as plain data.
     fn view(&self) -> ReplicaView;
 
-    /// The same in the protocol's own words, where those of [`ReplicaView`] are not its own.
+    /// Returns the replica's current state in the protocol's own terminology, if that differs from the terminology of [`ReplicaView`].
     fn details(&self) -> Option<Details> {
         None
     }
@@ -311,11 +306,10 @@ pub trait Protocol: Clone + Debug + 'static {
     /// Makes `write` durable in `storage`; the host calls it when its disk has done so.
     fn write(storage: &mut Self::Storage, write: Self::Write);
 
-    /// What a storage has at a glance.
+    /// Returns a summary of `storage`: its term and the bounds of its log.
     fn stored(storage: &Self::Storage) -> Stored;
 
-    /// What is on a disk after a run in which `latest` was the last term heard of, with these entries in the log; `None` where
-    /// the protocol does not begin in the middle of things.
+    /// Builds the storage of a replica whose highest known term is `latest` and whose log holds `entries`. Returns `None` if the protocol cannot start from a preset log.
     fn with_log(_params: &Self::Params, _latest: Term, _entries: Entries<Self::Command>) -> Option<Self::Storage> {
         None
     }

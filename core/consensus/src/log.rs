@@ -1,31 +1,27 @@
-//! The log: runs of entries after a base, with what is asked of it often kept beside it.
+//! The replicated log, stored as runs of consecutive entries after a compacted prefix, with side tables for terms and memberships.
 //!
-//! A batch of proposals, or a message with very many entries, is one run, and every replica of this process shares it. Fewer
-//! entries are gathered in runs of the log's own. Terms stand apart as runs too, for they change rarely and are asked for
-//! with every message.
+//! A batch of proposals, or a message with very many entries, is one run that all replicas in this process share. Smaller appends are copied into runs that the log owns. Terms are run-length encoded separately, because they change rarely and are looked up for every message.
 
 use crate::{Entries, Entry, Index, Membership, Payload, Term};
 use std::hash::{Hash, Hasher};
 
-/// So many of the last runs are looked at one by one.
+/// The number of trailing runs that are scanned linearly before falling back to binary search.
 const LINEAR_SCAN_MAX: usize = 16;
 
-/// The most single entries that are gathered in one run. Room is taken for all of them at once, so that a log that grows
-/// copies nothing.
-const OWN_RUN_MAX: usize = 128;
-/// A batch of fewer entries is copied, since many short runs are slow to search. So are other entries below [`OWN_RUN_MAX`]: each of them
-/// has to be looked at anyway.
+/// The maximum length of an owned run. The full capacity is allocated at once, so that a growing log copies nothing.
+/*>>OWNED_RUN_MAX*/ const OWN_RUN_MAX: usize = 128;
+/// The minimum length at which a batch of commands is shared. Shorter batches are copied, because many short runs are slow to search. Other entries have to be inspected one by one anyway, so they are copied if there are fewer than [`OWNED_RUN_MAX`].
 const SHARED_RUN_MIN: usize = 8;
 
-/// The room that is taken instead after a shared run: single entries between batches are few.
+/// The initial capacity of an owned run that follows a shared run. Few single entries occur between batches.
 const SHORT_RUN_CAPACITY: usize = 4;
 
 /// Adjacent entries.
 #[derive(Clone, Debug)]
 enum Run<C> {
     Shared(Entries<C>),
-    /// Invariant: at most [`OWN_RUN_MAX`].
-    Own(Vec<Entry<C>>),
+    /// Entries that the log owns. Invariant: at most [`OWNED_RUN_MAX`].
+    /*>>Owned*/ Own(Vec<Entry<C>>),
 }
 
 impl<C> Run<C> {
@@ -53,7 +49,7 @@ impl<C> Run<C> {
 }
 
 impl<C: Clone> Run<C> {
-    /// Those from place `from` on, `count` at most; several of the log's own are copied.
+    /// Returns at most `count` entries, starting at offset `from`. Entries of an owned run are copied.
     #[inline]
     fn slice(&self, from: usize, count: usize) -> Entries<C> {
         match self {
@@ -63,7 +59,7 @@ impl<C: Clone> Run<C> {
     }
 }
 
-/// Entries from `base` (exclusive) to the last.
+/// A log that holds the entries after its base, which is the last compacted entry.
 ///
 /// Invariants: runs are adjacent, not empty, and begin right after the base; `terms` and `memberships` ascend by index
 /// and name only entries of the runs.
@@ -84,7 +80,7 @@ impl<C> Default for Log<C> {
 }
 
 impl<C> Log<C> {
-    /// An empty log whose first entry will follow this one.
+    /// Creates an empty log whose first entry will follow the entry with `base_index` and `base_term`.
     pub const fn after(base_index: Index, base_term: Term) -> Self {
         Self {
             base_index,
@@ -96,36 +92,36 @@ impl<C> Log<C> {
         }
     }
 
-    /// The entry before the first: the last that was cut away, or 0.
+    /// Returns the index of the last compacted entry, or 0 if there is none.
     pub const fn base_index(&self) -> Index {
         self.base_index
     }
 
-    /// The last entry; that of the base when there is none.
+    /// Returns the index of the last entry, or the base index if the log is empty.
     pub const fn last_index(&self) -> Index {
         self.last_index
     }
 
-    /// The term of the last entry; that of the base when there is none.
+    /// Returns the term of the last entry, or the base term if the log is empty.
     pub fn last_term(&self) -> Term {
         self.terms.last().map_or(self.base_term, |(_, term)| *term)
     }
 
-    /// The term of the entry at `index`; `None` before the base and after the end.
+    /// Returns the term of the entry at `index`, or `None` before the base and after the end.
     pub fn term_at(&self, index: Index) -> Option<Term> {
         if index < self.base_index || index > self.last_index {
             return None;
         }
-        let before = self.terms.iter().rev().find(|(first, _)| *first <= index);
-        Some(before.map_or(self.base_term, |(_, term)| *term))
+        let term_run = self.terms.iter().rev().find(|(first, _)| *first <= index);
+        Some(term_run.map_or(self.base_term, |(_, term)| *term))
     }
 
-    /// True when the entry at `index` is there and of this term.
+    /// Returns whether the entry at `index` is known and has `term`.
     pub fn matches(&self, index: Index, term: Term) -> bool {
         self.term_at(index) == Some(term)
     }
 
-    /// The entry at `index`.
+    /// Returns the entry at `index`.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn get(&self, index: Index) -> Option<&Entry<C>> {
         match self.runs.last() {
@@ -139,23 +135,22 @@ impl<C> Log<C> {
         run.entries().get(index.since(*first) as usize)
     }
 
-    /// All entries, in order.
+    /// Iterates over all entries in order.
     pub fn iter(&self) -> impl Iterator<Item = &Entry<C>> {
         self.runs.iter().flat_map(|(_, run)| run.entries())
     }
 
-    /// The latest membership in the log, and where it stands.
+    /// Returns the latest membership entry in the log, with its index.
     pub fn membership(&self) -> Option<(Index, Membership)> {
         self.memberships.last().copied()
     }
 
-    /// The latest membership at `index` or before.
+    /// Returns the latest membership entry at or before `index`, with its index.
     pub fn membership_at(&self, index: Index) -> Option<(Index, Membership)> {
-        self.memberships.iter().rev().find(|(place, _)| *place <= index).copied()
+        self.memberships.iter().rev().find(|(entry_index, _)| *entry_index <= index).copied()
     }
 
-    /// The highest index up to `index` whose term is at most `term`: nothing above it can be shared with a log that
-    /// has `term` at `index`. Stops right before the base, where nothing more is known.
+    /// Returns the highest index up to `index` whose term is at most `term`. No later entry can match a log that has `term` at `index`. The search stops just before the base, because earlier terms are unknown.
     pub fn conflict_by_term(&self, index: Index, term: Term) -> Index {
         let mut end = index.min(self.last_index);
         for (first, run_term) in self.terms.iter().rev() {
@@ -169,7 +164,7 @@ impl<C> Log<C> {
         if end < self.base_index || self.base_term <= term { end } else { self.base_index.previous() }
     }
 
-    /// Cuts everything after `index`; true when a membership was cut.
+    /// Removes all entries after `index`. Returns whether a membership entry was removed.
     pub fn truncate(&mut self, index: Index) -> bool {
         if index >= self.last_index {
             return false;
@@ -183,13 +178,13 @@ impl<C> Log<C> {
             self.runs.pop();
         }
         self.terms.truncate(self.terms.partition_point(|(first, _)| *first <= index));
-        let before = self.memberships.len();
-        self.memberships.truncate(self.memberships.partition_point(|(place, _)| *place <= index));
+        let old_membership_count = self.memberships.len();
+        self.memberships.truncate(self.memberships.partition_point(|(entry_index, _)| *entry_index <= index));
         self.last_index = index;
-        self.memberships.len() < before
+        self.memberships.len() < old_membership_count
     }
 
-    /// Forgets the entries up to `index`, which becomes the base.
+    /// Discards the entries up to `index`, which becomes the base.
     pub fn compact(&mut self, index: Index) {
         let Some(term) = self.term_at(index) else { return };
         self.runs.drain(..self.run_of(index.next()).unwrap_or(self.runs.len()));
@@ -197,43 +192,42 @@ impl<C> Log<C> {
             run.advance(index.next().since(*first) as usize);
             *first = index.next();
         }
-        // The run of terms that the base is in the middle of begins after the base from here on.
-        let kept = self.terms.partition_point(|(first, _)| *first <= index.next());
-        if let Some(last) = kept.checked_sub(1) {
+        // The term run that spans the new base must now start right after it.
+        let started_terms = self.terms.partition_point(|(first, _)| *first <= index.next());
+        if let Some(last) = started_terms.checked_sub(1) {
             self.terms.drain(..last);
             self.terms[0].0 = index.next();
         }
         if index == self.last_index {
             self.terms.clear();
         }
-        self.memberships.drain(..self.memberships.partition_point(|(place, _)| *place <= index));
+        self.memberships.drain(..self.memberships.partition_point(|(entry_index, _)| *entry_index <= index));
         self.base_index = index;
         self.base_term = term;
     }
 
-    /// The run that holds `index`.
+    /// Returns the position in `runs` of the run that holds `index`.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    fn run_of(&self, index: Index) -> Option<usize> {
+    /*>>run_index*/ fn run_of(&self, index: Index) -> Option<usize> {
         if index <= self.base_index || index > self.last_index {
             return None;
         }
-        // Most questions are about the end of the log.
+        // Most look-ups are near the end of the log.
         Some(if self.runs.last()?.0 <= index { self.runs.len() - 1 } else { self.search(index) })
     }
 
     fn search(&self, index: Index) -> usize {
-        let far = self.runs.len().saturating_sub(LINEAR_SCAN_MAX);
-        let near = self.runs[far..].iter().rposition(|(first, _)| *first <= index);
-        near.map_or_else(|| self.runs.partition_point(|(first, _)| *first <= index) - 1, |near| far + near)
+        let scan_start = self.runs.len().saturating_sub(LINEAR_SCAN_MAX);
+        let offset = self.runs[scan_start..].iter().rposition(|(first, _)| *first <= index);
+        offset.map_or_else(|| self.runs.partition_point(|(first, _)| *first <= index) - 1, |offset| scan_start + offset)
     }
 }
 
 impl<C: Clone> Log<C> {
-    /// Appends entries after `previous`, cutting whatever stood there; true when the memberships in the log are others now.
-    /// `previous` is in the log or its base.
+    /// Appends `entries` after `previous`, replacing any later entries. Returns whether a membership entry was added or removed. `previous` must be in the log or be its base.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn append(&mut self, previous: Index, entries: Entries<C>) -> bool {
-        // Most calls add one command of the last term. Inlined, it moves from its message to its place without a copy between.
+        // Fast path: most calls add one command of the last term. When inlined, the entry moves from the message into the log without an intermediate copy.
         if previous == self.last_index
             && let Some(Entry { term, payload: Payload::Command { .. } }) = entries.as_single()
             && self.terms.last().is_some_and(|(_, last)| last == term)
@@ -250,41 +244,41 @@ impl<C: Clone> Log<C> {
     }
 
     #[inline]
-    fn append_any(&mut self, previous: Index, entries: Entries<C>) -> bool {
-        let mut members = previous < self.last_index && self.truncate(previous);
+    /*>>append_general*/ fn append_any(&mut self, previous: Index, entries: Entries<C>) -> bool {
+        let mut membership_changed = previous < self.last_index && self.truncate(previous);
         let first = self.last_index.next();
-        let all = &entries[..];
-        let commands_of = entries.commands_of();
-        // Looking at each entry costs less than noting it.
-        let continues = |term: &Term| all.iter().all(|entry| entry.term == *term && entry.command().is_some());
-        members |= match commands_of.or_else(|| self.terms.last().map(|(_, term)| *term).filter(continues)) {
-            Some(term) => self.track_commands(term, all.len()),
-            None => all.iter().fold(false, |members, entry| self.track_entry(entry) | members),
+        let slice = &entries[..];
+        let commands_term = entries.commands_of();
+        // Scanning the entries costs less than calling `track_entry` for each.
+        let are_commands_of_term = |term: &Term| slice.iter().all(|entry| entry.term == *term && entry.command().is_some());
+        membership_changed |= match commands_term.or_else(|| self.terms.last().map(|(_, term)| *term).filter(are_commands_of_term)) {
+            Some(term) => self.track_commands(term, slice.len()),
+            None => slice.iter().fold(false, |membership_changed, entry| self.track_entry(entry) | membership_changed),
         };
-        if all.len() < commands_of.map_or(OWN_RUN_MAX, |_| SHARED_RUN_MIN) {
-            self.copy_entries(first, all)
+        if slice.len() < commands_term.map_or(OWN_RUN_MAX, |_| SHARED_RUN_MIN) {
+            self.copy_entries(first, slice)
         } else {
             self.runs.push((first, Run::Shared(entries)))
         }
-        members
+        membership_changed
     }
 
-    /// Copies entries, the first of which has the index `first`, to a run of the log's own.
+    /// Copies `entries`, the first of which has the index `first`, into an owned run.
     #[inline]
     fn copy_entries(&mut self, first: Index, entries: &[Entry<C>]) {
         match self.runs.last_mut() {
             _ if entries.is_empty() => {}
             Some((_, Run::Own(run))) if run.len() + entries.len() <= OWN_RUN_MAX => run.extend_from_slice(entries),
             last => {
-                let room = if matches!(last, Some((_, Run::Shared(_)))) { SHORT_RUN_CAPACITY } else { OWN_RUN_MAX };
-                let mut run = Vec::with_capacity(room);
+                let capacity = if matches!(last, Some((_, Run::Shared(_)))) { SHORT_RUN_CAPACITY } else { OWN_RUN_MAX };
+                let mut run = Vec::with_capacity(capacity);
                 run.extend_from_slice(entries);
                 self.runs.push((first, Run::Own(run)));
             }
         }
     }
 
-    /// Keeps beside the log what the entry that comes next is asked for often; true when it changes the members.
+    /// Updates `terms`, `memberships` and `last_index` for an appended entry. Returns whether the entry changes the membership.
     #[inline]
     fn track_entry(&mut self, entry: &Entry<C>) -> bool {
         self.track_commands(entry.term, 1);
@@ -295,7 +289,7 @@ impl<C: Clone> Log<C> {
         false
     }
 
-    /// The same of entries of one term that do not change the members.
+    /// Updates `terms` and `last_index` for `count` appended commands of `term`. Returns `false`, because commands never change the membership.
     #[inline]
     fn track_commands(&mut self, term: Term, count: usize) -> bool {
         if self.terms.last().is_none_or(|(_, last)| *last != term) {
@@ -305,30 +299,30 @@ impl<C: Clone> Log<C> {
         false
     }
 
-    /// The entries from `index` on, `count` at most. They are shared with the log when one run holds them.
+    /// Returns at most `count` entries, starting at `index`. They are not copied if one shared run holds them all.
     pub fn entries(&self, index: Index, count: usize) -> Entries<C> {
-        let Some(place) = self.run_of(index) else { return Entries::empty() };
-        let (first, run) = &self.runs[place];
+        let Some(run_index) = self.run_of(index) else { return Entries::empty() };
+        let (first, run) = &self.runs[run_index];
         let from = index.since(*first) as usize;
-        if run.entries().len() - from >= count || place + 1 == self.runs.len() {
+        if run.entries().len() - from >= count || run_index + 1 == self.runs.len() {
             return run.slice(from, count);
         }
         let count = count.min(self.last_index.next().since(index) as usize);
-        let mut entries = self.runs[place..].iter().flat_map(|(_, run)| run.entries()).skip(from);
+        let mut entries = self.runs[run_index..].iter().flat_map(|(_, run)| run.entries()).skip(from);
         // A range has a known length, so each entry is copied once.
         (0..count).map(|_| entries.next().expect("the runs reach the last index").clone()).collect()
     }
 
-    /// The entries of one run from `index` on, up to and including `last`.
+    /// Returns the entries from `index` up to and including `last`, stopping early at the end of the run that holds `index`.
     pub fn shared_entries(&self, index: Index, last: Index) -> Entries<C> {
-        let Some(place) = self.run_of(index) else { return Entries::empty() };
-        let (first, run) = &self.runs[place];
+        let Some(run_index) = self.run_of(index) else { return Entries::empty() };
+        let (first, run) = &self.runs[run_index];
         run.slice(index.since(*first) as usize, last.next().since(index) as usize)
     }
 }
 
 impl<C: PartialEq> PartialEq for Log<C> {
-    /// By what it says, not by how it is cut into runs.
+    /// Compares the contents, regardless of how they are split into runs.
     fn eq(&self, other: &Self) -> bool {
         (self.base_index, self.base_term, self.last_index) == (other.base_index, other.base_term, other.last_index)
             && self.iter().eq(other.iter())

@@ -17,58 +17,58 @@ impl ReplicaSet {
     /// The empty set.
     pub const EMPTY: Self = Self(0);
 
-    /// The replicas with the ids below `count`.
+    /// Returns the set of the replicas with IDs below `count`.
     pub fn first(count: usize) -> Self {
         (0..count.min(REPLICAS_MAX) as u8).map(ReplicaId).collect()
     }
 
-    /// True for the empty set.
+    /// Returns whether the set is empty.
     pub const fn is_empty(self) -> bool {
         self.0 == 0
     }
 
-    /// How many.
+    /// Returns the number of replicas in the set.
     pub const fn len(self) -> usize {
         self.0.count_ones() as usize
     }
 
-    /// True when `id` is among them.
+    /// Returns whether the set contains `id`.
     pub const fn contains(self, id: ReplicaId) -> bool {
         (id.0 as usize) < REPLICAS_MAX && self.0 & (1 << id.0) != 0
     }
 
-    /// With `id`.
+    /// Returns the set with `id` added.
     #[must_use]
     pub fn with(self, id: ReplicaId) -> Self {
         assert!(id.index() < REPLICAS_MAX, "replica ids are below {REPLICAS_MAX}, not {}", id.0);
         Self(self.0 | 1 << id.0)
     }
 
-    /// Without `id`.
+    /// Returns the set with `id` removed.
     #[must_use]
     pub const fn without(self, id: ReplicaId) -> Self {
         if self.contains(id) { Self(self.0 & !(1 << id.0)) } else { self }
     }
 
-    /// Those of either.
+    /// Returns the replicas that are in either set.
     #[must_use]
     pub const fn union(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
 
-    /// Those of both.
+    /// Returns the replicas that are in both sets.
     #[must_use]
     pub const fn intersection(self, other: Self) -> Self {
         Self(self.0 & other.0)
     }
 
-    /// Those that are not in `other`.
+    /// Returns the replicas that are in this set but not in `other`.
     #[must_use]
     pub const fn difference(self, other: Self) -> Self {
         Self(self.0 & !other.0)
     }
 
-    /// One after the other, ascending.
+    /// Iterates over the replicas in ascending order.
     pub fn iter(self) -> impl Iterator<Item = ReplicaId> {
         let mut rest = self.0;
         std::iter::from_fn(move || {
@@ -105,44 +105,43 @@ impl fmt::Debug for ReplicaSet {
     }
 }
 
-/// Who takes part. Joint, on the way from one set of voters to another, while `outgoing` is not empty: then a
-/// majority of `voters` and a majority of `outgoing` have to agree.
+/// The members of a cluster. While `outgoing` is not empty, the cluster is in joint consensus between two sets of voters, and decisions need both a majority of `voters` and a majority of `outgoing`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Membership {
-    /// Whose votes count; while joint, those of the new configuration.
+    /// The voting members; during joint consensus, those of the new configuration.
     pub voters: ReplicaSet,
-    /// While joint, the voters of the old configuration.
+    /// The voters of the old configuration during joint consensus.
     #[serde(default)]
     pub outgoing: ReplicaSet,
-    /// Who gets the log without a vote.
+    /// The members that receive the log but do not vote.
     #[serde(default)]
     pub learners: ReplicaSet,
 }
 
 impl Membership {
-    /// Voters only.
-    pub const fn of(voters: ReplicaSet) -> Self {
+    /// Creates a membership that has only `voters`.
+    /*>>from_voters*/ pub const fn of(voters: ReplicaSet) -> Self {
         Self { voters, outgoing: ReplicaSet::EMPTY, learners: ReplicaSet::EMPTY }
     }
 
-    /// True on the way from one set of voters to another.
+    /// Returns whether the cluster is in joint consensus between two sets of voters.
     pub const fn is_joint(&self) -> bool {
         !self.outgoing.is_empty()
     }
 
-    /// True when `id` has a vote, old or new.
+    /// Returns whether `id` is a voter in the old or the new configuration.
     pub const fn votes(&self, id: ReplicaId) -> bool {
         self.voters.contains(id) || self.outgoing.contains(id)
     }
 
-    /// All replicas that get the log: voters and learners.
+    /// Returns all replicas that receive the log: voters and learners.
     pub const fn everybody(&self) -> ReplicaSet {
         self.voters.union(self.outgoing).union(self.learners)
     }
 
-    /// Where a joint configuration leads: the new voters alone.
+    /// Returns the configuration that follows joint consensus, without the outgoing voters.
     #[must_use]
     pub const fn settled(&self) -> Self {
         Self { voters: self.voters, outgoing: ReplicaSet::EMPTY, learners: self.learners }

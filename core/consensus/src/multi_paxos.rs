@@ -1,4 +1,4 @@
-//! Multi-Paxos: one instance of Paxos for each place of the log, with one first phase for all of them.
+//! Multi-Paxos: one instance of Paxos for each log index, with a single phase 1 for all of them.
 //!
 //! Any replica may lead. It asks a majority to promise its ballot and to report what they have accepted, proposes the value
 //! of the highest ballot again in each open instance, and fills the rest with no-ops (`proposer`). From then on a command takes
@@ -8,7 +8,7 @@
 //! Sources: L. Lamport, "Paxos Made Simple" (2001), section 3; T. Chandra, R. Griesemer and J. Redstone, "Paxos Made Live"
 //! (2007).
 //!
-//! Left out: changes of the members, master leases, snapshots in pieces.
+//! Not implemented: membership changes, master leases, chunked snapshots.
 
 mod table;
 mod profile;
@@ -38,19 +38,20 @@ use switchyard_base::ids::ReplicaId;
 pub struct MultiPaxos<C, S> {
     group: Group,
     params: Params,
-    /// The mistake `holes_ignored`.
+    /// Whether the deliberate bug `holes_ignored` is enabled.
     skips_holes: bool,
-    /// What is durable, and besides which instances are known to be chosen.
+    /// The durable state, plus the volatile record of which instances are chosen.
     #[doc(hidden)]
     pub state: Storage<C, S>,
     role: Role,
     leader: Option<ReplicaId>,
-    /// The highest ballot in a refusal.
+    /// The highest promised ballot that a `Nack` has reported.
     outbid_by: Ballot,
-    /// Every instance up to here is chosen and applied.
+    /// The index up to which every instance is chosen and applied.
     commit: Index,
-    /// A candidate's promises, and what they reported.
+    /// The acceptors that have promised this candidate's ballot.
     promises: ReplicaSet,
+    /// The accepted values that the promises reported.
     reported_values: Vec<Accepted<C>>,
     /// The last instance for which a leader has sent Accept.
     last_sent: Index,
@@ -140,13 +141,13 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
     }
 
     fn broken(&self) -> Option<Invariant> {
-        let ahead = |index| self.state.get(index).is_some_and(|instance| instance.ballot > self.state.promised);
-        (ahead(self.commit.next()) || ahead(self.state.last())).then_some(Invariant::PeriodOrder)
+        let exceeds_promise = |index| self.state.get(index).is_some_and(|instance| instance.ballot > self.state.promised);
+        (exceeds_promise(self.commit.next()) || exceeds_promise(self.state.last())).then_some(Invariant::PeriodOrder)
     }
 
     fn view(&self) -> ReplicaView {
         let mut view = ReplicaView::of(self, self.group, self.promises);
-        // An entry keeps the term of its first proposal; readers see the ballot in which it was accepted last.
+        // An entry keeps the term of its first proposal, but the view shows the ballot in which it was last accepted.
         for (term, index) in view.log_terms.iter_mut().rev().zip((1..=view.last_index.0).rev()) {
             *term = self.state.get(Index(index)).map_or(*term, |instance| instance.ballot.0.max(*term));
         }
@@ -154,8 +155,8 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
     }
 
     fn details(&self) -> Option<Details> {
-        let shown = Index(self.state.last().0.saturating_sub(LOG_SHOWN as u64)).max(self.commit);
-        let chosen = self.state.instances_from(shown.next()).filter(|(_, instance)| instance.chosen);
+        let shown_after = Index(self.state.last().0.saturating_sub(LOG_SHOWN as u64)).max(self.commit);
+        let chosen = self.state.instances_from(shown_after.next()).filter(|(_, instance)| instance.chosen);
         Some(Details {
             part: match self.role {
                 Role::Leader => "proposer",
@@ -191,9 +192,9 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
 }
 
 impl<C: Value, S: Value> MultiPaxos<C, S> {
-    /// Sets the state that an exercise starts from: this role, in the promised ballot.
+    /// Gives the replica `role` in its promised ballot, to set up the initial state of an exercise.
     #[doc(hidden)]
-    pub fn assume(&mut self, role: Role, out: &mut Outbox<Self>) {
+    /*>>assume_role*/ pub fn assume(&mut self, role: Role, out: &mut Outbox<Self>) {
         self.role = role;
         self.promises = self.group.only_self();
         self.last_sent = self.state.last();

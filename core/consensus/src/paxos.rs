@@ -1,15 +1,12 @@
-//! Paxos: a majority chooses one value, once (`decree`).
+//! Single-decree Paxos, in which a majority chooses one value, once (`decree`), repeated to build a log.
 //!
-//! The first value that a control plane needs is who gets the lock. To carry a scheduler, the holder of the lock then has
-//! each batch of commands chosen by a decree of its own, with both phases, one after the other (`lock`). A replica that no
-//! longer hears the holder proposes itself in the next decree. This is the cost that Multi-Paxos saves.
+//! The first value that a control plane needs is the holder of the lock, which acts as the leader. To replicate a scheduler, the holder then has each batch of commands chosen by a separate decree, one after the other and each with both phases (`lock`). A replica that no longer hears the holder proposes itself in the next decree. Multi-Paxos saves the cost of the repeated phase 1.
 //!
-//! A decree is named by the place in the log at which its value begins. The term of an entry is the lock under which it was
-//! proposed, written like a ballot: `2.3` is the second lock, held by n3.
+//! A decree is identified by the log index at which its value begins. The term of an entry is the lock under which it was proposed, written like a ballot: `2.3` is the second lock, held by replica n3.
 //!
 //! Source: L. Lamport, "Paxos Made Simple" (2001), section 2.
 //!
-//! Left out: changes of the members, snapshots in pieces.
+//! Not implemented: membership changes, chunked snapshots.
 
 mod table;
 mod profile;
@@ -36,7 +33,7 @@ use decree::Decree;
 use std::collections::BTreeMap;
 use switchyard_base::ids::ReplicaId;
 
-/// What survives a crash.
+/// A replica's durable state.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[cfg_attr(
@@ -45,7 +42,7 @@ use switchyard_base::ids::ReplicaId;
 )]
 pub struct Storage<C, S> {
     chosen: Journal<C, S>,
-    /// Of the decrees after `chosen`.
+    /// The acceptor state of each decree after the end of `chosen`.
     acceptors: BTreeMap<Index, Acceptor<Entries<C>>>,
 }
 
@@ -59,9 +56,9 @@ impl<C, S> Default for Storage<C, S> {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Write<C, S> {
-    /// The acceptor of a decree.
+    /// The new acceptor state of the decree at this index.
     Acceptor(Index, Acceptor<Entries<C>>),
-    /// Chosen values. They go to disk with the next promise, and spare a restart the learning.
+    /// Chosen values. They are written together with the next promise, so that a restarted replica need not learn them again.
     Chosen(Edit<C, S>),
 }
 
@@ -70,18 +67,18 @@ pub enum Write<C, S> {
 pub struct Paxos<C, S> {
     group: Group,
     params: Params,
-    /// The mistake `any_value`.
+    /// Whether the deliberate bug `any_value` is enabled.
     adopts_any: bool,
-    /// Invariant: all of it is applied.
+    /// The log of chosen values. Invariant: every entry is applied.
     chosen: Executor<C, S>,
-    /// How much of `chosen` is on disk.
+    /// The index up to which `chosen` is on disk.
     stored_index: Index,
-    /// Those after `chosen`.
+    /// The decrees after the end of `chosen`, by log index.
     decrees: BTreeMap<Index, Decree<Entries<C>>>,
     role: Role,
-    /// A holder's entries that wait for the decree after the open one.
+    /// The lock holder's entries that wait until the decree in progress is over.
     queue: Vec<Entry<C>>,
-    /// The last place that a holder has given to an entry.
+    /// The last log index that the lock holder has assigned to an entry.
     last_assigned: Index,
     backoff: Backoff,
     waiting: CommitWaiters,
@@ -153,11 +150,11 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
 
     fn status(&self) -> Status {
         let lock = self.lock_ballot();
-        let known = match self.role {
+        let knows_holder = match self.role {
             Role::Follower => lock != Ballot::NONE && lock.owner() != self.group.id,
             role => role == Role::Leader,
         };
-        self.chosen.status(self.role, lock.0, known.then(|| lock.owner()))
+        self.chosen.status(self.role, lock.0, knows_holder.then(|| lock.owner()))
     }
 
     fn term_at(&self, index: Index) -> Option<Term> {
@@ -168,14 +165,14 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
         self.chosen.log().get(index)
     }
 
-    /// The log has chosen values only, and their agreement is checked anyway.
+    /// Skips the Log Matching check: the log holds only chosen values, whose agreement is checked anyway.
     fn has_one_past(&self) -> bool {
         false
     }
 
     fn broken(&self) -> Option<Invariant> {
         let Acceptor { promised, accepted } = &self.decrees.get(&self.first_unchosen())?.acceptor;
-        // This mistake causes that state on purpose. The run goes on, to show the two chosen values that can follow.
+        // `AcceptWithoutPromise` deliberately lets the accepted ballot exceed the promise. The run continues, to show that two values can then be chosen.
         let on_purpose = self.params.mistake == Some(Mistake::AcceptWithoutPromise);
         (accepted.as_ref()?.0 > *promised && !on_purpose).then_some(Invariant::PeriodOrder)
     }
@@ -208,7 +205,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
         })
     }
 
-    /// An Accept follows the answers to a Prepare, which left only after the proposer's ballot was durable.
+    /// Releases only `Accept` early. It follows the replies to a `Prepare`, which was sent only after the proposer's ballot was durable.
     fn release_early(message: &mut Message<C, S>, _: &Storage<C, S>, _: Index) -> bool {
         matches!(message, Message::Synod(_, Synod::Accept { .. }))
     }

@@ -10,7 +10,7 @@
 //! Sources: C. Gray and D. Cheriton, "Leases" (SOSP 1989); W. Lin and others, "PacificA" (2008); the view service of MIT's
 //! course 6.824 (2013 to 2015).
 //!
-//! Left out: a replicated service, the transfer of state in pieces.
+//! Not implemented: a replicated view service, chunked state transfer.
 
 mod table;
 mod profile;
@@ -36,10 +36,10 @@ use resync::Silence;
 use service::Service;
 use switchyard_base::ids::ReplicaId;
 
-/// The low bits of a ping's number count the pings since the server's start, and the high bits count its earlier starts.
+/// The number of low bits in a ping's number that count the pings since the server's start. The high bits count its earlier starts.
 const PING_BITS: u32 = 32;
 
-/// What survives a crash besides the log.
+/// A node's durable state other than the log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Durable {
@@ -49,12 +49,12 @@ pub struct Durable {
     /// At the view service: the latest view that the primary has acknowledged.
     #[doc(hidden)]
     pub synced_view: Term,
-    /// How often a server was started. It keeps the pings of two lives apart.
+    /// The number of times that the server has started. Distinguishes pings from before and after a restart.
     #[doc(hidden)]
     pub start_count: u64,
 }
 
-/// What survives a crash.
+/// A node's complete durable state.
 pub type Storage<C, S> = (Durable, Journal<C, S>);
 
 /// A change of the storage.
@@ -66,23 +66,23 @@ pub struct PrimaryBackup<C, S> {
     group: Group,
     params: Params,
     durable: Durable,
-    /// In use at the view service only.
+    /// The state of the view service. Unused on servers.
     #[doc(hidden)]
     pub service: Service,
     #[doc(hidden)]
     pub log: Executor<C, S>,
     #[doc(hidden)]
     pub lease: Lease,
-    /// True while it is primary, every backup has its state, and its lease runs.
+    /// Whether this server is the primary, every backup has its state, and its lease is valid.
     serving: bool,
-    /// The backups that have sent Synced in this view.
+    /// The backups that have sent `Synced` in this view.
     synced: ReplicaSet,
     acks: Acks,
-    /// The end of the log at the last ping: what is unacknowledged of it at the next is sent again.
+    /// The last log index at the time of the previous ping. Entries up to it that are still unacknowledged at the next ping are retransmitted.
     resend_up_to: Index,
-    /// The commit index that backups were told last.
+    /// The commit index that was last sent to the backups.
     announced_commit: Index,
-    /// In use at a backup only.
+    /// The time since the primary was last heard. Used only on backups.
     silence: Silence,
     waiting: CommitWaiters,
 }
@@ -127,28 +127,28 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
     }
 
     fn on_message(&mut self, from: ReplicaId, message: Message<C, S>, out: &mut Outbox<Self>) {
-        let own = self.durable.view.number;
+        let current_view = self.durable.view.number;
         match message {
             Message::Ping { view, ping } if self.is_service() => self.on_ping(from, view, ping, out),
             _ if self.is_service() => {}
-            Message::Sync { view: View { number: view, .. }, .. } | Message::Replicate { view, .. } if view < own => {
-                out.note(Why::Refused { primary: from, view, current: own });
-                out.send(from, Message::Stale { view: own });
+            Message::Sync { view: View { number: view, .. }, .. } | Message::Replicate { view, .. } if view < current_view => {
+                out.note(Why::Refused { primary: from, view, current: current_view });
+                out.send(from, Message::Stale { view: current_view });
             }
-            Message::View { view, lease, ping } if view.number >= own => self.on_view(view, lease, ping, out),
+            Message::View { view, lease, ping } if view.number >= current_view => self.on_view(view, lease, ping, out),
             Message::Sync { view, log, commit } => self.on_sync(view, log, commit, out),
-            Message::Synced { view } if view == own && self.is_primary() => self.on_synced(from, out),
-            Message::Replicate { view, first, entries, commit } if view == own && self.is_view_acked() => {
+            Message::Synced { view } if view == current_view && self.is_primary() => self.on_synced(from, out),
+            Message::Replicate { view, first, entries, commit } if view == current_view && self.is_view_acked() => {
                 self.on_replicate(from, first, entries, commit, out);
             }
-            Message::Replicate { view, .. } if view == own => self.ask_for_state(out),
-            Message::Replicated { view, index } if view == own && self.is_primary() => {
+            Message::Replicate { view, .. } if view == current_view => self.ask_for_state(out),
+            Message::Replicated { view, index } if view == current_view && self.is_primary() => {
                 self.on_replicated(from, index, out)
             }
-            Message::Stale { view } if view == own && self.is_primary() && self.is_view_acked() => {
+            Message::Stale { view } if view == current_view && self.is_primary() && self.is_view_acked() => {
                 self.send_state(ReplicaSet::EMPTY.with(from), out);
             }
-            Message::Stale { view } if view > own => self.on_lapsed(self.lease.granted_ping, out),
+            Message::Stale { view } if view > current_view => self.on_lapsed(self.lease.granted_ping, out),
             _ => {}
         }
     }
@@ -185,7 +185,7 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
         self.log.log().get(index)
     }
 
-    /// A primary that restarts stays in its view. It can reuse the index of a write that it never sent.
+    /// Returns `false`, because Log Matching does not hold: a primary that restarts stays in its view and can reuse the index of a write that it never sent.
     fn has_one_past(&self) -> bool {
         false
     }
@@ -241,7 +241,7 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
         Some(Details { part, durable, volatile, chosen: Vec::new() })
     }
 
-    /// Only pings leave early. A primary that restarts stays in its view, so a backup must never have a write that it lacks.
+    /// Releases only pings early. A primary that restarts stays in its view, so a backup must never have a write that the primary lacks.
     fn release_early(message: &mut Message<C, S>, (durable, _): &Storage<C, S>, _: Index) -> bool {
         match message {
             Message::Ping { view, ping } if *ping >> PING_BITS < durable.start_count => {
@@ -265,7 +265,7 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
 }
 
 impl<C: Value, S: Value> PrimaryBackup<C, S> {
-    /// Sets the state that an exercise starts from: the server holds a lease from its last ping.
+    /// Gives the server a lease from its last ping, to set up the initial state of an exercise.
     #[doc(hidden)]
     pub fn assume_lease(&mut self) {
         self.lease.granted_ping = self.lease.sent_ping;

@@ -1,10 +1,10 @@
-//! Profiles: the terminology, reasons, invariants and mistakes of a protocol.
+//! Protocol profiles: the terminology, decision reasons, invariants and mistakes (deliberate bugs) of a protocol.
 
 use super::{Ballot, Index, Invariant, ReplicaSet, Term};
 use serde::Serialize;
 use switchyard_base::ids::ReplicaId;
 
-/// The questions that [`Profile::rosetta`] answers, in its order.
+/// The row labels of the table that compares the protocols, in the order of [`Profile::rosetta`].
 pub const ROSETTA: [&str; 14] = [
     "Term or equivalent",
     "Leader role",
@@ -22,39 +22,39 @@ pub const ROSETTA: [&str; 14] = [
     "Disk writes for a new leader",
 ];
 
-/// A protocol for readers, in English.
+/// A human-readable description of a protocol, in English.
 #[derive(Debug)]
 pub struct Profile {
-    /// How its terms are written.
+    /// The notation of the protocol's terms.
     pub numbering: Numbering,
-    /// Its answers to [`ROSETTA`]. The first is its word for a term.
+    /// The protocol's column in the comparison table, with one cell per row of [`ROSETTA`]. The first is its word for a term.
     pub rosetta: [&'static str; ROSETTA.len()],
-    /// What a change of leader is busy with while there is a pre-candidate, a candidate, and a leader that has not answered.
+    /// The labels of the three phases of a failover: while there is a pre-candidate, a candidate, and a leader that has not yet answered.
     pub failover: [&'static str; 3],
-    /// What is checked of it besides [`Invariant::COMMON`].
+    /// The invariants that are checked for this protocol in addition to [`Invariant::COMMON`].
     pub promises: &'static [Invariant],
-    /// The rules that its parameter `mistake` can break.
+    /// The rules that the protocol's parameter `mistake` can break.
     pub mistakes: &'static [BrokenRule],
     /// A sentence for each [`super::Reason::key`], with `{node}` and the reason's fields to be filled in.
     pub reasons: &'static [(&'static str, &'static str)],
 }
 
-/// How the terms, ballots, epochs or views of a protocol fit into a [`Term`].
+/// The encoding of a protocol's terms, ballots, epochs or views as a [`Term`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Numbering {
-    /// As they are.
+    /// The protocol's number equals the term.
     #[default]
     FromOne,
-    /// View 0 is term 1.
+    /// The protocol counts from 0, so view 0 is term 1.
     FromZero,
-    /// Sixteen times the round, plus the replica.
+    /// The term is 16 times the ballot's round, plus the replica ID.
     Ballots,
 }
 
 impl Numbering {
-    /// The number as its protocol writes it.
+    /// Formats `term` in the protocol's own notation.
     pub fn label(self, term: Term) -> String {
         match self {
             Self::FromOne => term.to_string(),
@@ -63,22 +63,22 @@ impl Numbering {
         }
     }
 
-    /// Which term it is, counted from 1. The ballots of one round count as one.
+    /// Returns the ordinal number of `term`, counted from 1. The ballots of one round count as one.
     pub fn ordinal(self, term: Term) -> u64 {
         if self == Self::Ballots { Ballot(term).round() } else { term.0 }
     }
 }
 
-/// A classic mistake.
+/// A classic implementation mistake that can be enabled on purpose.
 #[derive(Debug, PartialEq, Eq)]
 pub struct BrokenRule {
     /// The value of the parameter `mistake`.
     pub key: &'static str,
-    /// What it changes, as a question.
+    /// A description of the mistake, phrased as a question.
     pub question: &'static str,
-    /// The invariants of which one is violated first. None where the harm is a stale read or a lack of progress.
+    /// The invariants of which one is violated first. Empty if the harm is a stale read or a lack of progress.
     pub breaks: &'static [Invariant],
-    /// A scenario that breaks one of them, or meets its own claims, with the mistake and not without it.
+    /// A scenario, in YAML, that violates one of `breaks` or satisfies its own claims with the mistake, and does not without it.
     pub example: &'static str,
 }
 
@@ -87,13 +87,13 @@ pub struct BrokenRule {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(untagged)]
 pub enum Datum {
-    /// The same in every language.
+    /// Text that needs no translation.
     Text(String),
     /// Replicas, to be shown by their names.
     Replicas(ReplicaSet),
 }
 
-macro_rules! written {
+macro_rules! impl_from_display {
     ($($Type:ty),+) => {
         $(impl From<$Type> for Datum {
             fn from(value: $Type) -> Self {
@@ -103,7 +103,7 @@ macro_rules! written {
     };
 }
 
-written!(u64, bool, Term, Index, Ballot);
+impl_from_display!(u64, bool, Term, Index, Ballot);
 
 impl From<ReplicaSet> for Datum {
     fn from(replicas: ReplicaSet) -> Self {
@@ -117,10 +117,10 @@ impl From<ReplicaId> for Datum {
     }
 }
 
-/// Makes a protocol's `Why` and `REASONS`: for each reason its fields, its milestone and its sentence.
+/// Generates a protocol's enum of decision reasons, `Why`, and its table `REASONS`, from each reason's fields, milestone and sentence.
 macro_rules! reasons {
     ($schema:literal: $($Name:ident { $($field:ident: $Type:ty),* } => $milestone:expr, $sentence:literal;)+) => {
-        /// The reason of a decision.
+        /// The reason for a decision.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize)]
         #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = $schema))]
         #[serde(tag = "why", rename_all = "snake_case")]
@@ -158,14 +158,13 @@ macro_rules! reasons {
     };
 }
 
-/// Makes a protocol's `Mistake`, the parameter that chooses one, and `MISTAKES`. Examples are in `mistakes/KEY.yaml`.
+/// Generates a protocol's `Mistake` enum, the parameter that selects one, and `MISTAKES`. Examples are in `mistakes/KEY.yaml`.
 ///
-/// A released `Mistake` takes no more variants, so those in braces at the end have only their keys. Raft reads them
-/// into its `Rules`, the other protocols in [`super::Protocol::break_rule`].
+/// A released `Mistake` enum cannot gain variants, so newer mistakes go in braces at the end and have only keys. Raft reads them into its `Rules`, the other protocols in [`super::Protocol::break_rule`].
 macro_rules! mistakes {
     (
         $($Name:ident $key:literal [$($breaks:ident),*] $question:literal;)+
-        $({ $($later:literal [$($also:ident),*] $asks:literal;)+ })?
+        $({ $($extra_key:literal [$($extra_breaks:ident),*] $extra_question:literal;)+ })?
     ) => {
         /// A rule that is broken on purpose.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -177,18 +176,18 @@ macro_rules! mistakes {
             pub(super) const PARAM: switchyard_base::policy::Param = switchyard_base::policy::Param {
                 key: $crate::MISTAKE,
                 help: "Breaks one rule on purpose, to show what it is needed for.",
-                kind: switchyard_base::policy::ParamKind::Choice { options: &["none", $($key,)+ $($($later,)+)?], default: 0 },
+                kind: switchyard_base::policy::ParamKind::Choice { options: &["none", $($key,)+ $($($extra_key,)+)?], default: 0 },
             };
 
-            pub(super) fn of(values: $crate::common::KeyedValues<'_>) -> Option<Self> {
-                let place = values.get(Self::PARAM.key, switchyard_base::policy::Values::choice);
-                [$(Self::$Name),+].get(place.checked_sub(1)?).copied()
+            pub(super) fn from_values(values: $crate::common::KeyedValues<'_>) -> Option<Self> {
+                let choice = values.get(Self::PARAM.key, switchyard_base::policy::Values::choice);
+                [$(Self::$Name),+].get(choice.checked_sub(1)?).copied()
             }
         }
 
         const MISTAKES: &[$crate::BrokenRule] = &[
             $(mistakes!(@rule $key [$($breaks),*] $question),)+
-            $($(mistakes!(@rule $later [$($also),*] $asks),)+)?
+            $($(mistakes!(@rule $extra_key [$($extra_breaks),*] $extra_question),)+)?
         ];
     };
     (@rule $key:literal [$($breaks:ident),*] $question:literal) => {

@@ -1,62 +1,61 @@
-//! Majorities, and pairs of majorities: how far a quorum has come, and whether a vote is decided.
+//! Quorum arithmetic for simple and joint majorities: the log index that a quorum has reached, and the outcome of a vote.
 //!
-//! A joint configuration decides what both of its halves decide: the lower of two indexes, and a vote that is won in
-//! both or lost in either. A half without voters decides nothing, so it never stands in the way.
+//! A joint configuration needs both of its halves: it has reached the lower of their two indices, and a vote is won if won in both and lost if lost in either. A half without voters is ignored.
 
 use super::{Index, Membership, REPLICAS_MAX, ReplicaSet};
 use switchyard_base::ids::ReplicaId;
 
-/// How a vote stands.
+/// The current outcome of a vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum VoteResult {
-    /// A quorum granted it.
+    /// A quorum has granted its votes.
     Won,
-    /// No quorum can grant it any more.
+    /// Too many voters have refused for a quorum to be possible.
     Lost,
     /// Not decided yet.
     Pending,
 }
 
-/// The smallest number of `voters` that is more than half.
+/// Returns the smallest number that is more than half of `voters`.
 pub const fn majority(voters: usize) -> usize {
     voters / 2 + 1
 }
 
-/// The highest index that a majority of `voters` has reached; `None`, standing for any index, when there are none.
+/// Returns the highest index that a majority of `voters` has reached, or `None`, meaning no limit, if there are no voters.
 pub fn reached_by(voters: ReplicaSet, reached: impl Fn(ReplicaId) -> Index) -> Option<Index> {
     if voters.is_empty() {
         return None;
     }
     let mut sorted = [Index::ZERO; REPLICAS_MAX];
     let mut count = 0;
-    // An insertion sort, the highest first: nothing beats it for nine numbers.
+    // Insertion sort in descending order, which is fastest for the at most nine voters of a typical cluster.
     for voter in voters.iter() {
         let index = reached(voter);
-        let mut place = count;
-        while place > 0 && sorted[place - 1] < index {
-            sorted[place] = sorted[place - 1];
-            place -= 1;
+        let mut slot = count;
+        while slot > 0 && sorted[slot - 1] < index {
+            sorted[slot] = sorted[slot - 1];
+            slot -= 1;
         }
-        sorted[place] = index;
+        sorted[slot] = index;
         count += 1;
     }
     Some(sorted[majority(count) - 1])
 }
 
-/// The highest index that a quorum of `membership` has reached; `None`, standing for any index, when there is no voter.
+/// Returns the highest index that a quorum of `membership` has reached, or `None`, meaning no limit, if there are no voters.
 pub fn reached(membership: &Membership, reached: impl Fn(ReplicaId) -> Index) -> Option<Index> {
     let incoming = reached_by(membership.voters, &reached);
     if membership.is_joint() {
         match (incoming, reached_by(membership.outgoing, &reached)) {
             (Some(incoming), Some(outgoing)) => Some(incoming.min(outgoing)),
-            (one, other) => one.or(other),
+            (incoming, outgoing) => incoming.or(outgoing),
         }
     } else {
         incoming
     }
 }
 
-/// How a vote among `voters` stands.
+/// Returns the current outcome of a majority vote among `voters`.
 pub fn vote_among(voters: ReplicaSet, granted: ReplicaSet, refused: ReplicaSet) -> VoteResult {
     let needed = majority(voters.len());
     let granted = voters.intersection(granted).len();
@@ -70,7 +69,7 @@ pub fn vote_among(voters: ReplicaSet, granted: ReplicaSet, refused: ReplicaSet) 
     }
 }
 
-/// How a vote in `membership` stands.
+/// Returns the current outcome of a vote in `membership`, which may be joint.
 pub fn vote(membership: &Membership, granted: ReplicaSet, refused: ReplicaSet) -> VoteResult {
     let incoming = vote_among(membership.voters, granted, refused);
     let outgoing = vote_among(membership.outgoing, granted, refused);
@@ -81,7 +80,7 @@ pub fn vote(membership: &Membership, granted: ReplicaSet, refused: ReplicaSet) -
     }
 }
 
-/// True when `present` contains a quorum of `membership`.
+/// Returns whether `present` contains a quorum of `membership`.
 pub fn is_quorum(membership: &Membership, present: ReplicaSet) -> bool {
     vote(membership, present, ReplicaSet::EMPTY) == VoteResult::Won
 }

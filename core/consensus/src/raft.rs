@@ -1,28 +1,14 @@
-//! Raft: one leader a term, elected by a majority, decides the order of a log that all replicas copy.
+//! Raft: one leader per term, elected by a majority, decides the order of a log that all replicas copy.
 //!
-//! Time is cut into terms. A follower that hears of no leader for a randomized timeout becomes candidate in the next
-//! term and asks for votes; a replica votes once a term, for a candidate whose log is at least as up to date as its
-//! own, and a majority makes a leader (`election`). The leader appends proposals to its log and sends them on; each
-//! append names the entry before it, and a follower that lacks that entry refuses, so that the leader goes back until
-//! the logs meet and what differs after is replaced (`replication`, `append`). An entry of the leader's own term that a majority
-//! has is committed, and with it all before; committed entries are applied in order (`commit`). Since two majorities share a
-//! replica, and that one votes only for logs that have what it has, every later leader has every committed entry.
+//! Time is divided into terms. A follower that hears from no leader for a randomized timeout becomes a candidate in the next term and requests votes. A replica votes once per term, for a candidate whose log is at least as up to date as its own, and a majority elects the leader (`election`). The leader appends proposals to its log and replicates them. Each append names the preceding entry, and a follower that lacks that entry rejects it, so the leader backtracks until the logs match and then overwrites the conflicting entries (`replication`, `append`). An entry of the leader's own term is committed, along with all earlier entries, once a majority has it; committed entries are applied in order (`commit`). Any two majorities share a replica, which votes only for logs at least as up to date as its own, so every later leader has every committed entry.
 //!
-//! Around this stand: snapshots in place of long logs, sent in pieces to who is too far behind (`snapshot`); changes
-//! of the members, one at a time or by way of two majorities at once, and learners, who get the log without a vote
-//! (`membership`); reads without a log entry, by a round of heartbeats or by a lease (`read`); leadership handed over
-//! on purpose (`transfer`). Pre-votes, the check of the quorum and stickiness keep partly connected replicas from
-//! disturbing. Each can be switched in [`Params`].
+//! The extensions are: log compaction by snapshots, which are sent in chunks to followers that are too far behind (`snapshot`); single-server and joint-consensus membership changes, and non-voting learners (`membership`); reads without a log entry, confirmed by a heartbeat round or a lease (`read`); and leadership transfer (`transfer`). Pre-vote, check-quorum and leader stickiness keep partly connected replicas from disrupting the cluster. Each can be switched in [`Params`].
 //!
-//! Sources: D. Ongaro and J. Ousterhout, "In Search of an Understandable Consensus Algorithm" (2014, extended
-//! version), called the paper; D. Ongaro, "Consensus: Bridging Theory and Practice" (2014), called the dissertation.
-//! Two repairs made after them are in: a change of the members waits for an entry of the leader's term to commit
-//! (raft-dev, July 2015), and an acknowledgement never lowers `match_index`.
+//! Sources: D. Ongaro and J. Ousterhout, "In Search of an Understandable Consensus Algorithm" (2014, extended version), called the paper; D. Ongaro, "Consensus: Bridging Theory and Practice" (2014), called the dissertation. Two later fixes are included: a membership change waits for an entry of the leader's term to commit (raft-dev, July 2015), and an acknowledgement never lowers `match_index`.
 //!
 //! A leader may send entries while it writes them to its own disk (dissertation section 10.2.1): see [`Protocol::release_early`].
 //!
-//! Left out: forwarding of proposals by followers (a follower answers who leads, as the paper's section 8 has it),
-//! witnesses, and weighing of voters.
+//! Not implemented: forwarding of proposals by followers (a follower replies with the leader's ID, as in section 8 of the paper), witnesses, and weighted votes.
 
 mod params;
 mod message;
@@ -69,51 +55,51 @@ pub struct Raft<C, S> {
     id: ReplicaId,
     params: Params,
     initial_membership: Membership,
-    /// What is durable, or will be before another replica hears of it.
+    /// The state that is durable, or will be before another replica learns of it.
     storage: Storage<C, S>,
-    /// The latest configuration in the log, committed or not, and its place: it counts from when it is appended.
+    /// The latest configuration in the log. It takes effect when appended, whether or not it is committed.
     membership: Membership,
+    /// The log index of `membership`.
     membership_index: Index,
     role: Role,
-    /// Who leads in `current_term`, when that is known.
+    /// The leader of the current term, if known.
     leader: Option<ReplicaId>,
-    /// Invariant: only grows.
+    /// The highest index known to be committed. Invariant: only grows.
     commit_index: Index,
-    /// Invariant: at most `commit_index`.
+    /// The highest applied index. Invariant: at most `commit_index`.
     last_applied: Index,
-    /// The votes of a campaign; empty unless campaigning.
+    /// The voters that have granted their vote; empty unless campaigning.
     votes_granted: ReplicaSet,
     votes_refused: ReplicaSet,
-    /// True while a leader was heard within the shortest election timeout; only with stickiness.
+    /// Whether a leader was heard within the minimum election timeout. Set only if `leader_stickiness` is enabled.
     leader_heard: bool,
     /// The snapshot that is arriving.
     incoming_snapshot: Option<IncomingSnapshot>,
-    /// Reads that a leader confirmed and that wait until everything up to the index is applied here.
+    /// Reads that a leader has confirmed, each waiting until its read index is applied locally.
     waiting_reads: Vec<(RequestId, Index)>,
     leadership: Leadership,
 }
 
-/// What only a leader keeps; without meaning while the role is another. `round` grows all the same, so that a timer of
-/// an earlier leadership is never taken for one of this.
+/// Leader-only state, meaningless in other roles. `heartbeat_round` is never reset, so that a timer from an earlier period of leadership is never mistaken for a current one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Leadership {
-    /// True once this term's first entry is applied, and with it everything that earlier leaders may have committed.
+    /// Whether this term's first entry is applied, and with it everything that earlier leaders may have committed.
     is_ready: bool,
-    /// The others, ascending.
+    /// The other members, in ascending order of ID.
     peers: Vec<Peer>,
     /// The latest round of heartbeats.
     heartbeat_round: u64,
-    /// The latest round that a quorum answered: it still followed this leader after that round was sent.
+    /// The latest round that a quorum has answered, which proves that the quorum still followed this leader after the round was sent.
     confirmed_round: u64,
-    /// The latest round whose time is over; a lease is held while a later one is confirmed.
+    /// The latest round whose lease has expired. A lease is held while a later round is confirmed.
     lapsed_round: u64,
     reads: ReadQueue,
     transfer: Option<Transfer>,
-    /// True once this term's leader has told a follower to campaign: stickiness protects it no longer.
+    /// Whether this leader has asked a follower to campaign in this term, after which leader stickiness no longer protects its lease.
     gave_up_lease: bool,
 }
 
-/// Where Raft's handlers leave their effects.
+/// The buffer that collects the effects of Raft's handlers.
 pub type RaftOutbox<C, S> = Outbox<Raft<C, S>>;
 
 impl<C: Value, S: Value> Protocol for Raft<C, S> {
@@ -194,14 +180,14 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
     }
 
     fn on_timer(&mut self, timer: Timer, out: &mut Outbox<Self>) {
-        let leads = self.role == Role::Leader;
+        let is_leader = self.role == Role::Leader;
         match timer {
-            Timer::Election if !leads => self.on_election_timeout(out),
+            Timer::Election if !is_leader => self.on_election_timeout(out),
             Timer::Stickiness => self.leader_heard = false,
-            Timer::Heartbeat if leads => self.on_heartbeat_timeout(out),
-            Timer::CheckQuorum if leads => self.on_check_quorum(out),
-            Timer::Lease(round) if leads => self.on_lease_lapsed(round, out),
-            Timer::Transfer if leads => self.on_transfer_timeout(out),
+            Timer::Heartbeat if is_leader => self.on_heartbeat_timeout(out),
+            Timer::CheckQuorum if is_leader => self.on_check_quorum(out),
+            Timer::Lease(round) if is_leader => self.on_lease_lapsed(round, out),
+            Timer::Transfer if is_leader => self.on_transfer_timeout(out),
             _ => out.note(Why::Ignored { from: None, term: self.storage.current_term, timer: Some(timer) }),
         }
     }
@@ -249,7 +235,7 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
         let is_term_durable = message.term() == durable.current_term;
         match message {
             Message::AppendEntries { prev_log_index, entries, leader_commit, .. } if is_term_durable => {
-                // A change of the members relies on the commit of the previous one, which may have counted a pending write.
+                // A membership change relies on the commit of the previous one, which may have counted a pending write.
                 let last_durable = durable.log.last_index();
                 let mut pending = entries.iter().skip(last_durable.since(*prev_log_index) as usize);
                 if *leader_commit > last_durable && pending.any(|entry| matches!(entry.payload, Payload::Membership(_)))
@@ -280,42 +266,42 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
 }
 
 impl<C: Value, S: Value> Raft<C, S> {
-    /// What this replica has stored, or asked to be stored.
+    /// Returns the state that this replica has persisted or asked to persist.
     pub fn storage(&self) -> &Storage<C, S> {
         &self.storage
     }
 
-    /// What it is to the others.
+    /// Returns the replica's role.
     pub fn role(&self) -> Role {
         self.role
     }
 
-    /// The last entry that it knows to be committed.
+    /// Returns the highest index known to be committed.
     pub fn commit_index(&self) -> Index {
         self.commit_index
     }
 
-    /// Who leads, as far as it knows.
+    /// Returns the current leader, if known.
     pub fn leader(&self) -> Option<ReplicaId> {
         self.leader
     }
 
-    /// The latest term it has seen.
+    /// Returns the latest term that the replica has seen.
     pub fn term(&self) -> Term {
         self.storage.current_term
     }
 
-    /// How it is set up.
+    /// Returns the replica's parameters.
     pub fn params(&self) -> &Params {
         &self.params
     }
 
-    /// Its own last entry.
+    /// Returns the term and index of the last log entry.
     fn last_entry(&self) -> LastEntry {
         LastEntry { term: self.storage.log.last_term(), index: self.storage.log.last_index() }
     }
 
-    /// Stores term and vote.
+    /// Persists the current term and vote.
     fn persist_vote(&mut self, current_term: Term, voted_for: Option<ReplicaId>, out: &mut RaftOutbox<C, S>) {
         self.storage.current_term = current_term;
         self.storage.voted_for = voted_for;
@@ -323,7 +309,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         out.persist(Write::Vote { current_term, voted_for });
     }
 
-    /// Stores entries after `previous`; the members may be others then.
+    /// Persists `entries` after `previous`, and refreshes the membership if that changes it.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn persist_entries(&mut self, previous: Index, entries: Entries<C>, out: &mut RaftOutbox<C, S>) {
         out.persist_with(|| Write::Append { previous, entries: entries.clone() });
@@ -332,19 +318,18 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Stores anything else.
+    /// Applies `write` to the in-memory storage and asks the host to persist it.
     fn persist(&mut self, write: Write<C, S>, out: &mut RaftOutbox<C, S>) {
         self.storage.write(write.clone());
         out.persist(write);
     }
 
-    /// Whose majorities decide.
+    /// Returns the membership that quorums are computed from.
     fn quorum_membership(&self) -> Membership {
         if self.params.rules.joint_majorities { self.membership } else { self.membership.settled() }
     }
 
-    /// A message of another term: in a later one this replica follows; false when the message is of a term that is over. What
-    /// is said of votes is judged by itself, whatever its term.
+    /// Handles a message whose term differs from the current one. Steps down for a later term, and returns `false` for an earlier one. Vote requests and granted pre-votes always pass, because their handlers check the term.
     #[cold]
     fn check_term(&mut self, from: ReplicaId, message: &Message<C, S>, out: &mut RaftOutbox<C, S>) -> bool {
         let term = message.term();
@@ -352,14 +337,14 @@ impl<C: Value, S: Value> Raft<C, S> {
             Message::RequestVote { .. } | Message::RequestVoteReply { granted: true, pre_vote: true, .. } => true,
             _ if term < self.storage.current_term => false,
             _ => {
-                let leads = matches!(message, Message::AppendEntries { .. } | Message::InstallSnapshot { .. });
-                self.become_follower(term, leads.then_some(from), FollowReason::HigherTerm, out);
+                let is_from_leader = matches!(message, Message::AppendEntries { .. } | Message::InstallSnapshot { .. });
+                self.become_follower(term, is_from_leader.then_some(from), FollowReason::HigherTerm, out);
                 true
             }
         }
     }
 
-    /// A message of a term that is over is answered, when its sender believes to lead, and else dropped.
+    /// Handles a message from an earlier term. Replies with the current term to a stale leader or a forwarded read, and drops other messages.
     fn on_stale_message(&mut self, from: ReplicaId, message: Message<C, S>, out: &mut RaftOutbox<C, S>) {
         let term = self.storage.current_term;
         match message {

@@ -4,19 +4,19 @@ use super::{Batch, Index, ReplicaSet, Stamp, Term};
 use serde::{Deserialize, Serialize};
 use switchyard_base::ids::ReplicaId;
 
-/// The number of a request, chosen by who asks; it comes back in the answer.
+/// The ID of a request, chosen by the requester and echoed in the response.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct RequestId(pub u64);
 
-/// How a read is answered.
+/// The method by which a read is answered.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Reads {
     /// The leader asks a quorum whether it still leads, then answers: linearizable whatever the clocks do.
     #[default]
     ReadIndex,
-    /// The leader answers at once while it holds a lease: no messages, but linearizable only while clocks run alike.
+    /// The leader answers at once while it holds a lease: no messages, but linearizable only while clock drift is bounded.
     Lease,
     /// Any replica answers at once from its own state: fast, and possibly stale.
     Local,
@@ -25,45 +25,43 @@ pub enum Reads {
 /// A command that is to be agreed on.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Proposal<C> {
-    /// The number of this request.
+    /// The request's ID.
     pub id: RequestId,
-    /// Who proposes it, and as which of its own.
+    /// The proposing client's session and serial number.
     pub stamp: Stamp,
     /// The command.
     pub command: C,
 }
 
-/// What is asked of a replica.
+/// A request to a replica from its host or a local client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Request<C, S> {
-    /// Append a command to the log. Answered at once: [`Response::Proposed`] names its place, and it is committed when
-    /// it is applied there; another entry applied there means that it was lost.
+    /// Append a command to the log. [`Response::Proposed`] immediately reports its index. The command is committed when it is applied at that index; if another entry is applied there, it was lost.
     Propose(Proposal<C>),
-    /// Append several, in this order, as one batch. Each is answered by itself.
+    /// Append several commands in order, as one batch. Each gets its own response.
     ProposeAll(Vec<Proposal<C>>),
-    /// The same with one answer for all, which takes less time: [`Response::Proposed`] names the place of the first, and the
-    /// others follow it.
+    /// Append several commands with a single response, which is faster than [`Self::ProposeAll`]. [`Response::Proposed`] reports the index of the first, and the others follow it.
     ProposeBatch(RequestId, Batch<C>),
-    /// A read that sees every write completed before it was asked.
+    /// A read that sees every write completed before the request.
     Read(RequestId),
-    /// The same, answered in this way, whatever is set. Without a lease the leader asks a quorum all the same.
+    /// A read in the given mode, which overrides the configured one. A leader that holds no lease asks a quorum even for a lease read.
     ReadAs(RequestId, Reads),
-    /// Change who takes part.
+    /// Change the cluster membership.
     Change(RequestId, Change),
     /// Make `to` the leader.
     Transfer {
-        /// The number of this request.
+        /// The request's ID.
         id: RequestId,
-        /// Who is to lead.
+        /// The intended new leader.
         to: ReplicaId,
     },
-    /// The state machine's state after `index`, so that the log can be cut.
+    /// Store a snapshot of the state machine after `index`, so that the log can be compacted.
     Snapshot {
-        /// The last entry in it; applied already.
+        /// The last index that the snapshot covers, which must be applied already.
         index: Index,
         /// The state.
         state: S,
-        /// How many bytes it takes to send it.
+        /// The snapshot's transfer size in bytes.
         bytes: u64,
     },
     /// Campaign now, as if the election timer were due.
@@ -74,76 +72,76 @@ pub enum Request<C, S> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Change {
-    /// One more replica that gets the log without a vote.
+    /// Add a learner, which receives the log but does not vote.
     AddLearner(ReplicaId),
-    /// One more voter, new or a learner until now. A learner has to have caught up.
+    /// Add a voter, either a new replica or a learner that has caught up.
     AddVoter(ReplicaId),
-    /// One replica less.
+    /// Remove a replica.
     Remove(ReplicaId),
-    /// Other voters, any number of them, by way of a joint configuration.
+    /// Replace any number of voters through joint consensus.
     Joint {
-        /// The voters in the end.
+        /// The voters after the change.
         voters: ReplicaSet,
-        /// The learners in the end.
+        /// The learners after the change.
         learners: ReplicaSet,
     },
 }
 
-/// An answer.
+/// A replica's response to a [`Request`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Response {
-    /// The proposal or the change stands in the leader's log, not committed yet.
+    /// The proposal or membership change is in the leader's log, but not committed yet.
     Proposed {
         /// The request.
         id: RequestId,
         /// The leader's term.
         term: Term,
-        /// Its place in the log.
+        /// The log index of the new entry.
         index: Index,
     },
-    /// The state machine here, with everything up to `index` applied, may answer the read now.
+    /// The local state machine has applied everything up to `index` and may answer the read now.
     ReadAt {
         /// The request.
         id: RequestId,
-        /// What the read has to see, and is applied already.
+        /// The read index, which is already applied.
         index: Index,
     },
-    /// This replica does not lead.
+    /// The replica is not the leader.
     NotLeader {
         /// The request.
         id: RequestId,
-        /// Who leads, as far as it knows.
+        /// The current leader, if known.
         leader: Option<ReplicaId>,
     },
-    /// Not now.
+    /// The request was refused.
     Refused {
         /// The request.
         id: RequestId,
-        /// Why.
+        /// The reason for the refusal.
         reason: Refusal,
     },
-    /// The transfer has begun; whether it succeeds, the next leader shows.
+    /// The leadership transfer has begun. Only the identity of the next leader shows whether it succeeds.
     Transferring {
         /// The request.
         id: RequestId,
     },
 }
 
-/// Why a leader refuses a request.
+/// The reason why a leader refuses a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Refusal {
-    /// It is handing over to another replica.
+    /// The leader is transferring leadership to another replica.
     Transferring,
     /// Another change of membership is not committed yet.
     ChangeInProgress,
-    /// It has not committed anything in its own term yet.
+    /// The leader has not committed an entry in its own term yet.
     NothingCommittedInTerm,
     /// The change would leave no voter.
     NoVoters,
-    /// The change changes nothing.
+    /// The request would have no effect.
     NoChange,
     /// The learner is too far behind to vote.
     NotCaughtUp,
@@ -151,8 +149,8 @@ pub enum Refusal {
     NotAVoter,
     /// Too many requests are waiting.
     Busy,
-    /// It stopped leading before it could answer.
+    /// The replica lost its leadership before it could answer.
     LeadershipLost,
-    /// Its protocol has no such thing.
+    /// The protocol does not support this kind of request.
     Unsupported,
 }

@@ -1,6 +1,6 @@
-//! Requests, as every protocol with fixed members answers them.
+//! Request handling shared by all protocols with a fixed membership.
 //!
-//! A linearizable read takes a place in the log as a no-op and is answered when that place is committed.
+//! A linearizable read appends a no-op to the log and is answered when that entry is committed.
 
 use super::{
     Batch, Entries, Entry, Index, Outbox, Payload, Protocol, Reads, Refusal, Request, RequestId, Response, Role,
@@ -8,19 +8,19 @@ use super::{
 };
 use std::collections::VecDeque;
 
-/// The most reads that wait at one replica.
+/// The maximum number of reads that may wait at one replica.
 pub(super) const READS_MAX: usize = 4_096;
 
-/// What waits for a leader's commit index.
+/// The actions that wait for a leader's commit index to advance.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct CommitWaiters {
-    /// A leadership, and the last entry that it inherited.
+    /// A new leader's term and the last index that it inherited from earlier leaders, until that index is applied.
     inherited: Option<(Term, Index)>,
     reads: VecDeque<(RequestId, Index)>,
 }
 
 impl CommitWaiters {
-    /// A leadership begins: [`super::Effect::Lead`] is due when everything up to `last` is applied.
+    /// Schedules [`super::Effect::Lead`] for `term`, to be emitted when everything up to `last` is applied.
     pub fn lead_after(&mut self, term: Term, last: Index) {
         self.inherited = Some((term, last));
     }
@@ -29,7 +29,7 @@ impl CommitWaiters {
         self.inherited.is_some()
     }
 
-    /// Everything up to `commit` is applied.
+    /// Emits the effects that are due now that everything up to `commit` is applied.
     #[inline]
     pub fn advance<P: Protocol>(&mut self, commit: Index, out: &mut Outbox<P>) {
         if let Some((term, _)) = self.inherited.take_if(|(_, last)| *last <= commit) {
@@ -40,7 +40,7 @@ impl CommitWaiters {
         }
     }
 
-    /// The leadership is over.
+    /// Cancels all waiting actions and refuses the waiting reads, because the leadership has ended.
     pub fn abandon<P: Protocol>(&mut self, out: &mut Outbox<P>) {
         self.inherited = None;
         for (id, _) in self.reads.drain(..) {
@@ -49,19 +49,19 @@ impl CommitWaiters {
     }
 }
 
-/// What a protocol provides for [`Serve::serve`] to be its [`Protocol::on_request`].
+/// The operations that a protocol provides so that [`Serve::serve`] can implement its [`Protocol::on_request`].
 pub(super) trait Serve: Protocol {
     /// Adds entries to the log of a leader, and replicates them.
     fn replicate(&mut self, entries: Entries<Self::Command>, out: &mut Outbox<Self>);
 
-    /// A replica that does not lead tries to.
+    /// Makes a non-leader try to become the leader.
     fn campaign(&mut self, out: &mut Outbox<Self>);
 
     fn compact(&mut self, index: Index, state: Self::Snapshot, out: &mut Outbox<Self>);
 
     fn waiting(&mut self) -> &mut CommitWaiters;
 
-    /// The place of a leader's next entry.
+    /// Returns the index that the leader's next entry will get.
     fn next_index(&self) -> Index {
         self.status().last.next()
     }
@@ -69,18 +69,18 @@ pub(super) trait Serve: Protocol {
     #[inline]
     fn serve(&mut self, request: Request<Self::Command, Self::Snapshot>, reads: Reads, out: &mut Outbox<Self>) {
         let Status { role, term, leader, .. } = self.status();
-        let leads = role == Role::Leader;
+        let is_leader = role == Role::Leader;
         let index = self.next_index();
         let answer =
-            |id, index| if leads { Response::Proposed { id, term, index } } else { Response::NotLeader { id, leader } };
+            |id, index| if is_leader { Response::Proposed { id, term, index } } else { Response::NotLeader { id, leader } };
         let entries = match request {
-            Request::Propose(one) => {
-                out.respond(answer(one.id, index));
-                Entries::one(Entry { term, payload: Payload::Command { stamp: one.stamp, command: one.command } })
+            Request::Propose(proposal) => {
+                out.respond(answer(proposal.id, index));
+                Entries::one(Entry { term, payload: Payload::Command { stamp: proposal.stamp, command: proposal.command } })
             }
-            Request::ProposeAll(all) => {
-                all.iter().enumerate().for_each(|(place, one)| out.respond(answer(one.id, index.plus(place))));
-                all.into_iter().map(|one| (one.stamp, one.command)).collect::<Batch<_>>().in_term(term)
+            Request::ProposeAll(proposals) => {
+                proposals.iter().enumerate().for_each(|(offset, proposal)| out.respond(answer(proposal.id, index.plus(offset))));
+                proposals.into_iter().map(|proposal| (proposal.stamp, proposal.command)).collect::<Batch<_>>().in_term(term)
             }
             Request::ProposeBatch(id, batch) => {
                 out.respond(answer(id, index));
@@ -92,10 +92,10 @@ pub(super) trait Serve: Protocol {
                 return out.respond(Response::Refused { id, reason: Refusal::Unsupported });
             }
             Request::Snapshot { index, state, .. } => return self.compact(index, state, out),
-            Request::Campaign if leads => return,
+            Request::Campaign if is_leader => return,
             Request::Campaign => return self.campaign(out),
         };
-        if leads && !entries.is_empty() {
+        if is_leader && !entries.is_empty() {
             self.replicate(entries, out);
         }
     }

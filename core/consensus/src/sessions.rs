@@ -1,19 +1,15 @@
 //! Client sessions: a retry is answered, not applied again.
 //!
-//! A client numbers its commands in its session. With each it says which is the lowest that it still waits for: what is
-//! below is answered, and its reply is forgotten. So a client may wait for many at once, and they may be applied in
-//! another order than they were numbered in. The table is a part of the replicated state: it changes only by applied
-//! entries, and a snapshot contains it, so that all replicas know the same duplicates and close the same sessions.
-//! (Raft paper section 8; dissertation section 6.3.)
+//! A client numbers the commands of its session. Each command carries the lowest number that the client still waits for; all lower ones are answered, so their replies can be discarded. A client may thus have many commands outstanding, and they may be applied out of order. The session table is part of the replicated state: it changes only through applied entries and is included in snapshots, so that all replicas detect the same duplicates and close the same sessions. (Raft paper section 8; Ongaro's dissertation section 6.3.)
 
 use super::Stamp;
 use serde::{Deserialize, Serialize};
 use switchyard_base::order::AscendingMap;
 
-/// The most replies that are kept for one session: a client that waits for more has to wait with the next.
+/// The maximum number of replies kept per session. A client with this many outstanding must delay its next command.
 pub const REPLIES: usize = 4_096;
 
-/// How many sessions stay open by default.
+/// The default maximum number of open sessions.
 pub const SESSIONS: usize = 1_000;
 
 /// A client's session.
@@ -24,30 +20,30 @@ pub struct SessionId(pub u32);
 /// Whether a command may be applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Admission<'a, R> {
-    /// It is new: apply it, then [`Sessions::record`] its reply.
+    /// The command is new: apply it, then [`Sessions::record`] its reply.
     Fresh,
-    /// It was applied before, and this was the reply.
+    /// The command was applied before, with this reply.
     Duplicate(&'a R),
     /// The client has its reply and does not wait any more.
     Stale,
     /// The session is not open, or no longer: it is unknown whether the command was applied.
     Unknown,
-    /// It is new, and too many replies are kept for this client already: it has to ask again later.
+    /// The command is new, but too many replies are kept for its client already. The client must retry later.
     Full,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Session<R> {
-    /// Everything below is answered.
+    /// The lowest serial number for which the client still awaits a reply.
     unanswered: u32,
-    /// What was applied and may be asked for again, by its number. Invariant: none is below `unanswered`.
+    /// The replies to applied commands that may be retried, by serial number. Invariant: no key is below `unanswered`.
     replies: AscendingMap<u32, R>,
-    used: u64,
+    /*>>last_used*/ used: u64,
 }
 
 impl<R> Session<R> {
     fn is_full(&self, unanswered: u32) -> bool {
-        // The answered replies are counted, since they are few: the next record forgets them.
+        // Count the answered replies rather than the rest, since they are few: the next `record` discards them.
         let answered = || self.replies.iter().take_while(|(serial, _)| *serial < unanswered).count();
         self.replies.len() >= REPLIES && self.replies.len() - answered() >= REPLIES
     }
@@ -58,6 +54,7 @@ impl<R> Session<R> {
 pub struct Sessions<R> {
     open: AscendingMap<SessionId, Session<R>>,
     capacity: usize,
+    /// A logical clock for finding the least recently used session.
     uses: u64,
 }
 
@@ -68,47 +65,47 @@ impl<R> Default for Sessions<R> {
 }
 
 impl<R> Sessions<R> {
-    /// At most `capacity` sessions stay open; one more closes the one that was idle longest, counted in commands.
+    /// Creates a table for at most `capacity` sessions. Opening one more closes the least recently used, with age counted in commands.
     pub fn new(capacity: usize) -> Self {
         Self { open: AscendingMap::default(), capacity: capacity.max(1), uses: 0 }
     }
 
-    /// How many are open.
+    /// Returns the number of open sessions.
     pub fn len(&self) -> usize {
         self.open.len()
     }
 
-    /// True when none is open.
+    /// Returns whether no session is open.
     pub fn is_empty(&self) -> bool {
         self.open.is_empty()
     }
 
-    /// True when this one is open.
+    /// Returns whether the session `id` is open.
     pub fn is_open(&self, id: SessionId) -> bool {
         self.open.get(id).is_some()
     }
 
-    /// How many replies are kept.
+    /// Returns the total number of stored replies.
     pub fn replies(&self) -> usize {
         self.open.iter().map(|(_, session)| session.replies.len()).sum()
     }
 
-    /// Opens a session, and returns the one that it closes for that; an open one stays as it is.
+    /// Opens the session `id`, and returns the session evicted for it, if any. An already open session is unchanged.
     pub fn open(&mut self, id: SessionId) -> Option<SessionId> {
         self.uses += 1;
         if self.is_open(id) {
             return None;
         }
         let full = self.open.len() >= self.capacity;
-        let idle = self.open.iter().min_by_key(|(_, session)| session.used).map(|(id, _)| id).filter(|_| full);
-        if let Some(idle) = idle {
-            self.open.remove(idle);
+        let evicted = self.open.iter().min_by_key(|(_, session)| session.used).map(|(id, _)| id).filter(|_| full);
+        if let Some(evicted) = evicted {
+            self.open.remove(evicted);
         }
         self.open.insert(id, Session { unanswered: 0, replies: AscendingMap::default(), used: self.uses });
-        idle
+        evicted
     }
 
-    /// Whether a command with this stamp may be applied. Serial 0 is not tracked.
+    /// Returns whether a command with this stamp may be applied. Serial 0 is not tracked.
     #[inline]
     pub fn admit(&self, stamp: Stamp) -> Admission<'_, R> {
         if stamp.serial == 0 { Admission::Fresh } else { self.admit_tracked(stamp) }
@@ -125,7 +122,7 @@ impl<R> Sessions<R> {
         }
     }
 
-    /// Keeps the reply of a command that was [`Admission::Fresh`] and has been applied, and forgets what is answered.
+    /// Stores the reply to a command that was [`Admission::Fresh`] and has been applied, and discards the replies that the client has received.
     #[inline]
     pub fn record(&mut self, stamp: Stamp, reply: R) {
         self.uses += 1;
@@ -138,7 +135,7 @@ impl<R> Sessions<R> {
     fn record_tracked(&mut self, stamp: Stamp, reply: R) {
         let Some(session) = self.open.get_mut(stamp.session) else { return };
         session.used = self.uses;
-        // Nothing is answered before it is applied.
+        // The client cannot have the reply to this command yet, so its serial caps `unanswered`.
         session.unanswered = session.unanswered.max(stamp.unanswered.min(stamp.serial));
         session.replies.remove_while(|serial| serial < session.unanswered);
         session.replies.insert(stamp.serial, reply);
@@ -154,11 +151,11 @@ mod tests {
     }
 
     fn opened(capacity: usize, sessions: &[u32]) -> Sessions<&'static str> {
-        let mut all = Sessions::new(capacity);
+        let mut table = Sessions::new(capacity);
         for id in sessions {
-            all.open(SessionId(*id));
+            table.open(SessionId(*id));
         }
-        all
+        table
     }
 
     #[test]
@@ -181,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn what_the_client_waits_for_no_more_is_forgotten_and_not_applied_again() {
+    fn answered_commands_are_forgotten_and_not_applied_again() {
         let mut sessions = opened(4, &[7]);
         for serial in 1..=100 {
             sessions.record(stamp(7, serial, serial), "done");
@@ -192,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn one_session_more_closes_the_one_that_was_idle_longest() {
+    fn full_table_evicts_the_least_recently_used_session() {
         let mut sessions = opened(2, &[1, 2]);
         sessions.record(stamp(1, 1, 1), "busy");
         assert_eq!(sessions.open(SessionId(3)), Some(SessionId(2)));
@@ -210,7 +207,7 @@ mod tests {
     }
 
     #[test]
-    fn a_client_that_waits_for_too_many_has_to_wait_with_the_next() {
+    fn session_with_too_many_outstanding_replies_admits_no_new_command() {
         let mut sessions = opened(2, &[7]);
         for serial in 1..=REPLIES as u32 {
             assert_eq!(sessions.admit(stamp(7, serial, 1)), Admission::Fresh);

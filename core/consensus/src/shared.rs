@@ -1,6 +1,6 @@
 //! Types and traits that all protocols share, so that a host, a checker or a page need not know which protocol runs.
 //!
-//! A protocol keeps its own names for everything. What stands here says what each of them comes to.
+//! Each protocol keeps its own terminology. The items here map it to common concepts.
 
 use super::{Datum, Index, Role, Term, Value};
 use serde::Serialize;
@@ -9,103 +9,103 @@ use std::hash::Hash;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
 
-/// Where a replica stands.
+/// A protocol-independent summary of a replica's state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Status {
-    /// What it is to the others. A leader would take a proposal now.
+    /// The replica's role. `Leader` means that it would accept a proposal now.
     pub role: Role,
-    /// The latest term, ballot, epoch or view that it has seen.
+    /// The latest term, ballot, epoch or view that the replica has seen.
     pub term: Term,
-    /// Who leads, as far as it knows.
+    /// The current leader, if known.
     pub leader: Option<ReplicaId>,
-    /// The last entry that it knows to be committed, with all before it.
+    /// The index up to which all entries are known to be committed.
     pub commit: Index,
-    /// The entry before the first that it keeps.
+    /// The index that precedes the first entry still in the log.
     pub base: Index,
-    /// The last entry that it keeps.
+    /// The index of the last log entry.
     pub last: Index,
 }
 
-/// What a disk has at a glance.
+/// A summary of a replica's durable state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Stored {
     /// The latest term.
     pub term: Term,
-    /// The entry before the first.
+    /// The index that precedes the first stored entry.
     pub base: Index,
-    /// The last entry.
+    /// The index of the last stored entry.
     pub last: Index,
 }
 
-/// What a protocol can do, as it is set up. What it cannot is answered with [`super::Refusal::Unsupported`].
+/// The capabilities of a protocol with given parameters. Requests that need a missing one get [`super::Refusal::Unsupported`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Abilities {
-    /// Its members can be changed while it runs.
+    /// Whether the membership can change at run time.
     pub membership: bool,
-    /// A leader can hand over to another replica.
+    /// Whether a leader can transfer leadership to another replica.
     pub transfer: bool,
-    /// It can start from logs that a scenario writes.
+    /// Whether replicas can start from logs that a scenario specifies.
     pub logs: bool,
-    /// Its leader holds a lease, under which it answers reads alone.
+    /// Whether the leader holds a lease, under which it answers reads alone.
     pub leases: bool,
-    /// It runs over connections: its host keeps the messages of a link in order, and sends lost ones again.
+    /// Whether the protocol runs over connections, so that the host must keep each link's messages in order and retransmit lost ones.
     pub ordered_links: bool,
-    /// Its log is in memory only, and is lost when a majority is down at once.
+    /// Whether the log is in memory only, and is lost when a majority is down at once.
     pub volatile_log: bool,
-    /// Its host can corrupt entries of its log on disk, and repair them.
+    /// Whether the host can corrupt log entries on disk and repair them.
     pub corruption: bool,
 }
 
-/// What can be set of a protocol.
+/// The parameters of a protocol.
 pub trait Settings: Copy + Debug + PartialEq + 'static {
-    /// Whether the values go together.
+    /// Checks that the parameters are consistent with each other.
     ///
     /// # Errors
-    /// The parameter's key, and what was expected.
+    /// Returns an error if a value is invalid, with the parameter's key and a message that states what was expected.
     fn check(&self) -> Result<(), (&'static str, String)>;
 
-    /// How long a replica waits for a leader that is silent: the shortest time and the longest.
+    /// Returns the minimum and maximum time that a replica waits for a silent leader.
     fn patience(&self) -> [Duration; 2];
 
-    /// What the protocol can do with these.
+    /// Returns the protocol's capabilities with these parameters.
     fn abilities(&self) -> Abilities;
 
-    /// Returns the time of a request and its answer from which on a replica can time out although nothing has failed.
+    /// Returns the round-trip time at or above which a replica can time out although nothing has failed.
     fn round_trip_max(&self) -> Duration {
         self.patience()[0]
     }
 
-    /// True when a leader commits only what all its peers have, and a majority is not enough.
+    /// Returns whether a leader needs acknowledgements from all its peers to commit, rather than from a majority.
     fn waits_for_all(&self) -> bool {
         false
     }
 }
 
-/// What a message between replicas is for.
+/// The protocol-independent purpose of a message between replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
-    /// Could the sender lead, or will the receiver follow it?
+    /// A request to support the sender as leader, or to check whether it could lead.
     Ask,
-    /// The answer.
+    /// A reply to [`Self::Ask`].
     Vote,
-    /// What is to be stored, from who leads.
+    /// Entries from the leader for the receiver to store.
     Replicate,
-    /// Whether it is.
+    /// A reply that reports whether entries were stored.
     Acknowledge,
-    /// The sender leads and has nothing new, or is alive.
+    /// A heartbeat: the sender leads and has nothing new, or is simply alive.
     Beat,
-    /// A state, or a part of one, for who is too far behind; from who leads.
+    /// A full or partial state transfer from the leader to a replica that is too far behind.
     State,
-    /// How much of it arrived.
+    /// A reply that reports how much of the state has arrived.
     StateReply,
-    /// What does a read have to see?
+    /// A request for the log index that a read must observe.
     Read,
-    /// This.
+    /// A reply to [`Self::Read`].
     ReadReply,
 }
 
 impl Purpose {
-    /// True for messages that only a leader sends.
+    /// Returns whether only a leader sends messages with this purpose.
     pub fn is_from_leader(self) -> bool {
         matches!(self, Self::Replicate | Self::Beat | Self::State)
     }
@@ -113,74 +113,74 @@ impl Purpose {
 
 /// A message between replicas.
 pub trait PeerMessage: Value {
-    /// Every kind by its name in the literature, and what it is for. Only appended to: traces are compared by places here.
+    /// Each message kind's name in the literature, and its purpose. The list may only be appended to, because traces are compared by indices into it.
     const KINDS: &'static [(&'static str, Purpose)];
 
-    /// Its place in [`PeerMessage::KINDS`].
+    /// Returns this message's index in [`PeerMessage::KINDS`].
     fn kind(&self) -> u8;
 
-    /// Whether it grants what was asked for, or refuses it; `None` when it is no such answer.
+    /// Returns whether this reply grants or refuses a request, or `None` if the message is no such reply.
     fn grants(&self) -> Option<bool>;
 }
 
-/// What a timer is for.
+/// The protocol-independent purpose of a timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Alarm {
-    /// No leader was heard: the replica will ask to lead.
+    /// An election timeout, after which a replica that has heard no leader campaigns.
     Election,
-    /// The replica will make itself heard.
+    /// The interval at which a replica sends heartbeats.
     Heartbeat,
-    /// A lease ends. The timer stands for a look at the clock, so it is on time even where the replica is frozen or slow.
+    /// The expiry of a lease. The timer models reading the clock, so it fires on time even if the replica is frozen or slow.
     Expiry,
-    /// Anything else.
+    /// Any other timer.
     Other,
 }
 
-/// The name of a timer.
+/// The identifier of a protocol's timer.
 pub trait Named: Copy + Ord + Hash + Debug + 'static {
-    /// What it is for.
+    /// Returns the timer's purpose.
     fn alarm(&self) -> Alarm;
 }
 
-/// What a decision means in every protocol.
+/// The protocol-independent meaning of a replica's decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Milestone {
     /// The replica takes this role in this term.
     Became(Role, Term),
-    /// It was due to ask for the leadership, and may not.
+    /// The replica was due to campaign but is not allowed to.
     Barred,
-    /// It answered a replica that wants to lead. When that binds it, it waits anew.
+    /// The replica answered a candidate. A binding answer restarts its election timeout.
     Voted {
-        /// Whether it is bound by the answer.
+        /// Whether the answer binds the voter.
         binds: bool,
     },
-    /// It counted: enough replicas have an entry.
+    /// The replica found that enough replicas have an entry to commit it.
     Committed,
-    /// Anything else.
+    /// Any other decision.
     Other,
 }
 
-/// The reason of a decision.
+/// The reason for a replica's decision.
 pub trait Reason: Copy + Eq + Hash + Debug + Serialize + 'static {
-    /// What was decided, in words that all protocols share.
+    /// Returns the protocol-independent meaning of the decision.
     fn milestone(&self) -> Milestone;
 
-    /// True when it explains what follows it in the same handler; others stand beside it.
+    /// Returns whether this decision is the cause of the effects that follow it in the same handler, rather than a side note.
     fn leads_on(&self) -> bool {
         self.milestone() != Milestone::Other
     }
 
-    /// Its name in [`super::Profile::reasons`]; empty where it has no sentence there.
+    /// Returns the key of this reason's sentence in [`super::Profile::reasons`], or an empty string if it has none.
     fn key(&self) -> &'static str {
         ""
     }
 
-    /// What that sentence is filled with.
+    /// Returns the values for the placeholders in this reason's sentence.
     fn fields(&self) -> Vec<(&'static str, Datum)> {
         Vec::new()
     }
 
-    /// False when the messages around it tell as much.
+    /// Returns whether this reason adds information beyond the messages around it.
     fn is_news(&self) -> bool {
         true
     }

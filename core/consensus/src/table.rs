@@ -1,31 +1,31 @@
-//! The table of control planes: none, or replicas that run a protocol.
+//! The table of selectable control planes: a single unreplicated node, or replicas that run a consensus protocol.
 
 use super::{Abilities, AnyParams, ENTRIES, MESSAGES, NUMBERINGS, Numbering, PROFILES, Profile, Reads, Settings};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Entry, Family, Measure, Param, ParamKind, Policy, Protocols, Value};
 
-/// The most control nodes that a scenario starts with.
+/// The maximum number of control nodes that a scenario starts with.
 pub const CONTROL_NODES: i64 = 9;
 
-/// What a control plane is made of.
+/// The configuration of a control plane.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Plan {
     /// One control node that neither fails nor waits: whatever it decides is recorded at once.
     None,
     /// Replicas of a protocol.
     Replicas {
-        /// How many there are at the start.
+        /// The initial number of replicas.
         nodes: u8,
-        /// How long a disk takes to make a write durable.
+        /// The time that a disk takes to make a write durable.
         sync: Duration,
-        /// How many client sessions the ledger keeps open.
+        /// The maximum number of open client sessions in the ledger, the replicated state machine.
         sessions: u32,
-        /// Which protocol, and how it is set up.
+        /// The protocol and its parameters.
         params: AnyParams,
     },
 }
 
-/// The family of control planes.
+/// The marker type of the policy family whose members are the control planes.
 pub struct Consensus;
 
 /// A control plane with its parameters.
@@ -37,16 +37,16 @@ impl Family for Consensus {
     const TABLE: &'static [Entry<Plan>] = ENTRIES;
 }
 
-/// The key of the parameter that breaks a rule.
+/// The key of the parameter that enables a deliberate protocol bug.
 pub const MISTAKE: &str = "mistake";
 
-/// What the protocol with this key tells readers.
+/// Returns the human-readable description of the protocol named `key`.
 #[inline(never)]
 pub fn profile(key: &str) -> Option<&'static Profile> {
     PROFILES.get(ENTRIES.iter().skip(1).position(|entry| entry.key == key)?)
 }
 
-/// What its protocol calls a term, such as `ballot` or `view`.
+/// Returns the protocol's word for a term, such as `ballot` or `view`.
 #[doc(hidden)]
 pub fn term_noun(control: &ControlPolicy) -> &'static str {
     match control.numbering() {
@@ -55,9 +55,9 @@ pub fn term_noun(control: &ControlPolicy) -> &'static str {
     }
 }
 
-/// The kinds of the messages between a protocol's replicas; none without a protocol.
+/// Returns the names of the protocol's message kinds. Empty for an unreplicated control plane.
 pub fn messages(control: &ControlPolicy) -> impl Iterator<Item = &'static str> {
-    let kinds = control.index().checked_sub(1).map_or(&[][..], |place| MESSAGES[place]);
+    let kinds = control.index().checked_sub(1).map_or(&[][..], |index| MESSAGES[index]);
     kinds.iter().map(|(name, _)| *name)
 }
 
@@ -75,8 +75,8 @@ impl Protocols for Consensus {
 
     fn mistake(policy: &ControlPolicy) -> Option<&'static str> {
         match policy.params().find(|(param, _)| param.key == MISTAKE)? {
-            (Param { kind: ParamKind::Choice { options, .. }, .. }, Value::Choice(place @ 1..)) => {
-                Some(options[*place])
+            (Param { kind: ParamKind::Choice { options, .. }, .. }, Value::Choice(index @ 1..)) => {
+                Some(options[*index])
             }
             _ => None,
         }
@@ -88,14 +88,14 @@ impl Protocols for Consensus {
         let mut shared: Vec<_> =
             values.filter(|(key, _)| is_shared(key) || policy.key() == other.key() && *key != MISTAKE).collect();
         if let Some([min, max]) = other.build().params().map(|params| params.patience().map(Value::Duration)) {
-            let elects = policy.entry().params.iter().any(|param| param.key == "election_timeout_min");
+            let has_elections = policy.entry().params.iter().any(|param| param.key == "election_timeout_min");
             shared
-                .extend([(if elects { "election_timeout_min" } else { "lease" }, min), ("election_timeout_max", max)]);
+                .extend([(if has_elections { "election_timeout_min" } else { "lease" }, min), ("election_timeout_max", max)]);
         }
         for (key, value) in shared {
             if policy
                 .params()
-                .any(|(param, own)| param.key == key && param.is_default(own) && param.kind.allows(&value))
+                .any(|(param, current)| param.key == key && param.is_default(current) && param.kind.allows(&value))
             {
                 policy = policy.with(key, value);
             }
@@ -115,7 +115,7 @@ pub(super) const NONE: Entry<Plan> = Entry {
     build: |_| Box::new(Plan::None),
 };
 
-/// A parameter that is a length of time, in milliseconds.
+/// Defines a duration parameter whose `default` is in milliseconds.
 pub(super) const fn duration_param(key: &'static str, help: &'static str, default: u64) -> Param {
     let kind = ParamKind::Duration {
         min: Duration(1_000),
@@ -125,29 +125,29 @@ pub(super) const fn duration_param(key: &'static str, help: &'static str, defaul
     Param { key, help, kind }
 }
 
-/// One that is on or off.
+/// Defines a boolean parameter.
 pub(super) const fn flag_param(key: &'static str, help: &'static str, default: bool) -> Param {
     Param { key, help, kind: ParamKind::Flag { default } }
 }
 
-/// One that is a number.
+/// Defines an integer parameter.
 pub(super) const fn count_param(key: &'static str, help: &'static str, min: i64, default: i64) -> Param {
     Param { key, help, kind: ParamKind::Integer { min, max: 1_000_000_000, default } }
 }
 
-/// How many control nodes there are.
+/// Defines the parameter for the number of control nodes.
 pub(super) const fn nodes(help: &'static str, default: i64) -> Param {
     Param { key: "nodes", help, kind: ParamKind::Integer { min: 1, max: CONTROL_NODES, default } }
 }
 
-/// How long a disk takes.
+/// The parameter for a disk's write latency.
 pub(super) const SYNC: Param = Param {
     key: "sync",
     help: "How long a disk takes to make a write durable; nothing is sent before.",
     kind: ParamKind::Duration { min: Duration::ZERO, max: Duration::from_secs(60), default: Duration::ZERO },
 };
 
-/// How many client sessions the ledger keeps.
+/// The parameter for the maximum number of open client sessions.
 pub(super) const SESSIONS: Param = count_param(
     "sessions",
     "How many client sessions stay open; one more closes the one idle longest.",
@@ -156,7 +156,7 @@ pub(super) const SESSIONS: Param = count_param(
 );
 
 impl Plan {
-    /// The protocol and how it is set up; `None` with one control node.
+    /// Returns the protocol and its parameters, or `None` for an unreplicated control plane.
     pub fn params(&self) -> Option<AnyParams> {
         match self {
             Self::None => None,
@@ -164,7 +164,7 @@ impl Plan {
         }
     }
 
-    /// How many control nodes it has that can fail.
+    /// Returns the number of control nodes that can fail.
     pub fn nodes(&self) -> usize {
         match self {
             Self::None => 0,
@@ -172,12 +172,11 @@ impl Plan {
         }
     }
 
-    /// How wrong each clock may be, in millionths, before a lease can outlast the wait of those who gave it. `None` where
-    /// safety does not rest on clocks.
+    /// Returns the drift that each clock may have, in parts per million, before a lease can outlast the timeout of the nodes that granted it. Returns `None` if safety does not depend on clocks.
     pub fn drift_allowed_ppm(&self) -> Option<u32> {
         match self.params()? {
             AnyParams::PrimaryBackup(params) => Some(params.drift_ppm),
-            // The lease on a clock at 1 − d is as long as the shortest election timeout on one at 1 + d.
+            // Solve for the drift d at which the lease on a clock of rate 1 − d lasts as long as the minimum election timeout on a clock of rate 1 + d.
             AnyParams::Raft(params) if params.reads == Reads::Lease && params.leader_stickiness => {
                 let wait = params.election_timeout_min.0;
                 let lease = params.lease.0;
@@ -187,10 +186,10 @@ impl Plan {
         }
     }
 
-    /// What is wrong with it, if anything: the parameter, and what was expected.
+    /// Checks that the protocol's parameters are consistent with each other.
     ///
     /// # Errors
-    /// The parameter's key and the message.
+    /// Returns an error if a value is invalid, with the parameter's key and a message that states what was expected.
     pub fn check(&self) -> Result<(), (&'static str, String)> {
         self.params().map_or(Ok(()), |params| params.check())
     }

@@ -1,26 +1,26 @@
-//! A replica at one moment, as plain data in the words of the papers.
+//! A replica's state at one point in time, as plain data in the terminology of the papers.
 
 use super::group::Group;
 use super::{Datum, Index, Membership, Protocol, ReplicaSet, Status, Term};
 use serde::{Deserialize, Serialize};
 use switchyard_base::ids::ReplicaId;
 
-/// The most entries whose terms a view shows: the last of the log.
+/// The maximum number of trailing log entries whose terms a [`ReplicaView`] includes.
 pub const LOG_SHOWN: usize = 64;
 
-/// What a replica is to the others.
+/// A replica's role in its cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Role {
-    /// It answers, and waits for a leader to fall silent.
+    /// A replica that answers requests and waits for its leader to fall silent.
     #[default]
     Follower,
-    /// It asks whether it could win an election.
+    /// A replica that asks whether it could win an election.
     PreCandidate,
-    /// It asks for votes.
+    /// A replica that requests votes.
     Candidate,
-    /// It decides what the log says.
+    /// A replica that decides the contents of the log.
     Leader,
 }
 
@@ -28,28 +28,28 @@ pub enum Role {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Votes {
-    /// Who granted it, the candidate itself too.
+    /// The voters that granted their vote, including the candidate.
     pub granted: ReplicaSet,
-    /// Who refused.
+    /// The voters that refused.
     pub refused: ReplicaSet,
     /// Voters that have not answered.
     pub pending: ReplicaSet,
 }
 
-/// How the log flows to a peer.
+/// The mode of log replication to a peer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Flow {
-    /// One message at a time, until it is known where the logs part.
+    /// One message at a time, until the leader has found where the logs diverge.
     Probe,
     /// Entries follow one another without waiting for answers.
     Replicate,
-    /// What the peer needs is no longer in the log: it gets the snapshot.
+    /// The peer is being sent the snapshot, because it needs compacted entries.
     Snapshot {
         /// Bytes that arrived.
         received: u64,
-        /// Bytes in all.
+        /// The snapshot's total size in bytes.
         bytes: u64,
     },
 }
@@ -58,35 +58,35 @@ pub enum Flow {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct PeerView {
-    /// Which.
+    /// The peer's ID.
     pub id: ReplicaId,
     /// The next entry to send.
     pub next_index: Index,
-    /// The last entry that is known to be there.
+    /// The highest index known to be replicated on the peer.
     pub match_index: Index,
-    /// How entries flow.
+    /// The mode of replication to the peer.
     pub flow: Flow,
-    /// Whether it was heard of since the last check of the quorum.
+    /// Whether the peer has answered since the last quorum check.
     pub active: bool,
 }
 
-/// A replica at one moment.
+/// A replica's state at one point in time.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ReplicaView {
-    /// Which.
+    /// The replica's ID.
     pub id: ReplicaId,
-    /// What it is.
+    /// The replica's role.
     pub role: Role,
-    /// Persistent: the latest term it has seen.
+    /// Persistent: the latest term that the replica has seen.
     pub current_term: Term,
-    /// Persistent: who got its vote in that term.
+    /// Persistent: the candidate voted for in `current_term`.
     pub voted_for: Option<ReplicaId>,
-    /// Who leads, as far as it knows.
+    /// The current leader, if known.
     pub leader: Option<ReplicaId>,
-    /// The votes of its campaign; empty unless it campaigns.
+    /// The tally of the replica's campaign; empty unless it is campaigning.
     pub votes: Votes,
-    /// Persistent: the first entry in the log, of which later ones may be shown only.
+    /// Persistent: the index of the first log entry. `log_terms` may begin later.
     pub first_index: Index,
     /// Persistent: the last entry in the log.
     pub last_index: Index,
@@ -98,25 +98,25 @@ pub struct ReplicaView {
     pub commit_index: Index,
     /// Volatile: the last entry applied.
     pub last_applied: Index,
-    /// The members by the latest configuration in the log.
+    /// The latest membership in the log.
     pub membership: Membership,
-    /// Where that configuration stands in the log; 0 when it was given at the start.
+    /// The log index of `membership`; 0 for the initial membership.
     pub membership_index: Index,
-    /// Volatile, leaders only: the others.
+    /// Volatile, leaders only: the replication state of each peer.
     pub peers: Vec<PeerView>,
-    /// Leaders only: who is to lead next.
+    /// Leaders only: the target of a leadership transfer in progress.
     pub transfer: Option<ReplicaId>,
-    /// Leaders only: whether it may answer reads by its lease.
+    /// Leaders only: whether the replica holds a lease under which it may answer reads.
     pub lease: bool,
-    /// Reads that wait to be confirmed.
+    /// The number of reads that wait to be confirmed.
     pub reads_pending: u32,
-    /// Bytes of a snapshot that is arriving.
+    /// The number of bytes received of an incoming snapshot.
     pub snapshot_received: Option<u64>,
 }
 
 impl ReplicaView {
-    /// What the [`Protocol`] of a replica with fixed members tells. `support` is what a campaign has gained.
-    pub(super) fn of(replica: &impl Protocol, group: Group, support: ReplicaSet) -> Self {
+    /// Builds the view of a replica with a fixed membership from its [`Protocol`] methods. `support` holds the votes that its campaign has gained.
+    /*>>from_replica*/ pub(super) fn of(replica: &impl Protocol, group: Group, support: ReplicaSet) -> Self {
         let Status { role, term, leader, commit, base, last } = replica.status();
         let shown = last.0.saturating_sub(LOG_SHOWN as u64).max(base.0) + 1..=last.0;
         let term_at = |index| replica.term_at(index).unwrap_or_default();
@@ -148,15 +148,15 @@ impl ReplicaView {
     }
 }
 
-/// A replica in the words of its own protocol.
+/// A replica's state in the terminology of its own protocol.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Details {
-    /// Its role or phase.
+    /// The name of the replica's role or phase.
     pub part: &'static str,
     /// The fields that survive a crash.
     pub durable: Vec<(&'static str, Datum)>,
-    /// The others.
+    /// The fields that are lost in a crash.
     pub volatile: Vec<(&'static str, Datum)>,
     /// Entries that are decided and wait for an earlier one.
     pub chosen: Vec<Index>,

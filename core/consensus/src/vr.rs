@@ -1,12 +1,8 @@
-//! Viewstamped Replication: replicas take turns as primary, and a majority's memory stands in for a disk.
+//! Viewstamped Replication: replicas take turns as primary, and the memory of a majority replaces a disk.
 //!
-//! The primary of view v is replica v mod n. It numbers operations and commits each when a majority has it (`normal`). When
-//! it falls silent the others move to the next view, whose primary takes the best log of a majority (`view_change`). A replica
-//! that restarts has lost its log, and takes part in nothing until a majority has told it where things stand (`recovery`). If a
-//! majority loses its memory at once, the log is gone and the replicas wait for ever; the parameter `disk` prevents that.
+//! The primary of view v is replica v mod n. It numbers operations and commits each when a majority has it (`normal`). When it falls silent the others move to the next view, whose primary takes the most up-to-date log of a majority (`view_change`). A replica that restarts has lost its log, and takes part in nothing until it has learned the current state from a majority (`recovery`). If a majority loses its memory at once, the log is gone and the replicas wait for ever; the parameter `disk` prevents that.
 //!
-//! Source: B. Liskov and J. Cowling, "Viewstamped Replication Revisited" (2012). Unlike there the view number is durable:
-//! see E. Michael and others, "Recovering Shared Objects Without Stable Storage" (DISC 2017).
+//! Source: B. Liskov and J. Cowling, "Viewstamped Replication Revisited" (2012). Unlike in that paper, the view number is durable: see E. Michael and others, "Recovering Shared Objects Without Stable Storage" (DISC 2017).
 //!
 //! The paper's client table is [`super::Sessions`], in the replicated state. Left out: reconfiguration (section 7), witnesses
 //! (6.1), reads by lease (6.3).
@@ -32,27 +28,27 @@ use super::{
 use switchyard_base::ids::ReplicaId;
 use view_change::Responses;
 
-/// The numbers that survive a crash.
+/// A replica's durable start count and view numbers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Numbers {
-    /// How often the replica was started: the nonce of its recovery.
+    /// The number of times that the replica has started, which serves as its recovery nonce.
     #[doc(hidden)]
     pub starts: u64,
     #[doc(hidden)]
     pub view: u64,
-    /// Up to date on disk only with the parameter `disk`.
+    /// The last view in which the replica's mode was normal. The copy on disk is current only with the parameter `disk`.
     #[doc(hidden)]
     pub last_normal_view: u64,
 }
 
-/// What survives a crash. The log is empty without the parameter `disk`.
+/// A replica's durable state. The log is empty without the parameter `disk`.
 pub type Storage<C, S> = (Numbers, Journal<C, S>);
 
 /// A change of the storage.
 pub type Write<C, S> = (Numbers, Option<Edit<C, S>>);
 
-/// The paper's `status`.
+/// A replica's mode of operation, which the paper calls `status`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[doc(hidden)]
 pub enum Mode {
@@ -77,7 +73,7 @@ pub struct Vr<C, S> {
     waiting: CommitWaiters,
 }
 
-/// The term that stands for a view.
+/// Converts a view number, counted from 0, to a `Term`, counted from 1.
 const fn term(view: u64) -> Term {
     Term(view + 1)
 }
@@ -182,8 +178,8 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
         let Numbers { starts, view, last_normal_view } = self.numbers;
         let mut durable = vec![("view-number", view.into()), ("nonce", starts.into())];
         let mut volatile = vec![("commit-number", self.log.commit().into())];
-        let with_log = if self.params.disk { &mut durable } else { &mut volatile };
-        with_log.extend([("op-number", self.log.last().into()), ("last-normal-view", last_normal_view.into())]);
+        let log_fields = if self.params.disk { &mut durable } else { &mut volatile };
+        log_fields.extend([("op-number", self.log.last().into()), ("last-normal-view", last_normal_view.into())]);
         let part = match self.mode {
             Mode::Normal if self.is_primary() => "primary",
             Mode::Normal if self.primary_of(view + 1) == self.group.id => "next in turn",
@@ -195,7 +191,7 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
         Some(Details { part, durable, volatile, chosen: Vec::new() })
     }
 
-    /// A primary that restarts leaves its view, so it never reuses the number of an operation that its disk has missed.
+    /// Releases a primary's messages early. This is safe because a primary that restarts leaves its view, so it never reuses the number of an operation that did not reach its disk.
     fn release_early(message: &mut Message<C, S>, (durable, _): &Storage<C, S>, applied: Index) -> bool {
         match message {
             Message::Prepare { view, commit, .. }
@@ -240,7 +236,7 @@ impl<C: Value, S: Value> Vr<C, S> {
         self.mode == Mode::Normal && view == self.numbers.view
     }
 
-    /// The log after `op`, and the commit number.
+    /// Returns the log after `op`, with the commit number.
     fn state_after(&self, op: Index) -> State<C, S> {
         State { log: self.log.suffix_after(op), commit: self.log.commit() }
     }

@@ -1,17 +1,15 @@
-//! Zab, ZooKeeper's atomic broadcast: a leader's changes are delivered in its order, and only after all of earlier epochs.
+//! Zab, ZooKeeper's atomic broadcast: a leader's transactions are delivered in the order proposed, and only after all those of earlier epochs.
 //!
 //! Replicas without a leader vote for the most advanced among them (`election`). The one they elect has a majority promise a
 //! new epoch, takes the best history of that majority, and has a majority store it whole (`recovery`). Only then does it
 //! broadcast: Propose, Ack, Commit (`broadcast`).
 //!
-//! Zab runs over connections, so its host keeps each link in order. A follower that finds a proposal missing takes its
-//! connection for broken and joins again.
+//! Zab runs over connections, so its host keeps each link in order. A follower that finds a proposal missing treats its connection as broken and joins again.
 //!
 //! Sources: F. Junqueira, B. Reed and M. Serafini, "Zab: High-performance broadcast for primary-backup systems" (DSN 2011);
 //! A. Medeiros, "ZooKeeper's atomic broadcast protocol: Theory and practice" (2012).
 //!
-//! Simplified: histories travel whole, not as differences; a replica that looks for a leader believes one that says it leads;
-//! entries are commands, not the changes of state that they lead to. Left out: observers, changes of the members.
+//! Simplifications: histories are sent in full, not as differences; a replica that looks for a leader trusts any replica that claims to lead; entries are commands, not the state changes that they cause. Not implemented: observers, membership changes.
 
 mod table;
 mod profile;
@@ -47,20 +45,20 @@ pub enum Phase {
     Broadcast,
 }
 
-/// How far a leader's followers have come. The leader is in none of the sets.
+/// The progress of a leader's followers through the phases. The leader is in none of the sets.
 #[derive(Clone, Debug, Default, Hash)]
 struct Followers {
-    /// They sent FollowerInfo.
+    /// The followers that have sent `FollowerInfo`.
     joined: ReplicaSet,
-    /// True once the leader's `accepted_epoch` is the new epoch.
+    /// Whether the leader's `accepted_epoch` is already the new epoch.
     has_epoch: bool,
-    /// They sent AckEpoch.
+    /// The followers that have sent `AckEpoch`.
     promised: ReplicaSet,
-    /// They get NewLeader and every proposal after it.
+    /// The followers that are sent `NewLeader` and every proposal after it.
     connected: ReplicaSet,
-    /// They sent AckNewLeader.
+    /// The followers that have sent `AckNewLeader`.
     synchronized: ReplicaSet,
-    /// They answered since the last count.
+    /// The followers that have answered since the last quorum check.
     heard: ReplicaSet,
     acks: Acks,
 }
@@ -70,27 +68,27 @@ struct Followers {
 pub struct Zab<C, S> {
     group: Group,
     params: Params,
-    /// The last epoch that it promised.
+    /// The last epoch that this replica has promised.
     accepted_epoch: Term,
-    /// The last epoch whose history it took.
+    /// The last epoch whose history this replica has adopted.
     current_epoch: Term,
     history: Executor<C, S>,
     last_zxid: Zxid,
     #[doc(hidden)]
     pub phase: Phase,
-    /// `None` in the election.
+    /// The prospective or established leader; `None` during an election.
     leader: Option<ReplicaId>,
     election: Election,
     /// The candidates that this replica has elected and that did not answer. Votes for them are ignored.
     unresponsive: ReplicaSet,
-    /// Whether a new round has interrupted a settling vote in this election without bringing a better one.
+    /// Whether, in this election, a new round without a better vote has already interrupted the wait for `Timer::Settle`.
     was_interrupted: bool,
     followers: Followers,
-    /// The highest epoch in a FollowerInfo.
+    /// The highest epoch in a `FollowerInfo`.
     highest_epoch: Term,
-    /// The best history in an AckEpoch, if it is better than the leader's: its owner and current epoch.
+    /// The sender, current epoch and history of the best `AckEpoch`, if its history is better than the leader's.
     best_history: Option<(ReplicaId, Term, History<C, S>)>,
-    /// With [`Mistake::AckBeforeDisk`], the history that goes to disk with the next write.
+    /// The write of a new history that [`Mistake::AckBeforeDisk`] defers until the next write.
     deferred_write: Option<Write<C, S>>,
     waiting: CommitWaiters,
 }
@@ -222,7 +220,7 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
         })
     }
 
-    /// All of a leader's messages leave early, so that they stay in order. Only Commit waits, and it may come late.
+    /// Releases all of a leader's messages early, so that they stay in order. Only `Commit` waits, because it may safely arrive late.
     fn release_early(message: &mut Message<C, S>, durable: &Storage<C, S>, applied: Index) -> bool {
         match message {
             Message::Leading => true,
@@ -253,9 +251,9 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
 }
 
 impl<C: Value, S: Value> Zab<C, S> {
-    /// Sets the state that an exercise starts from.
+    /// Sets the leader, phase, commit index and followers, to set up the initial state of an exercise.
     #[doc(hidden)]
-    pub fn assume(&mut self, leader: Option<ReplicaId>, phase: Phase, commit: Index, followers: ReplicaSet) {
+    /*>>assume_state*/ pub fn assume(&mut self, leader: Option<ReplicaId>, phase: Phase, commit: Index, followers: ReplicaSet) {
         self.leader = leader;
         self.phase = phase;
         self.history.execute(commit, &mut Outbox::<Self>::of_messages());
@@ -268,7 +266,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         self.leader == Some(self.group.id)
     }
 
-    /// True if the leader and these are a majority.
+    /// Returns whether `followers` and this replica together form a majority.
     fn is_quorum(&self, followers: ReplicaSet) -> bool {
         self.group.is_majority(followers.with(self.group.id))
     }

@@ -5,7 +5,7 @@ use crate::{Ballot, Entries, Index, Outbox, Role, Value};
 use switchyard_base::ids::ReplicaId;
 
 impl<C: Value, S: Value> MultiPaxos<C, S> {
-    /// Takes note of a proposer's ballot; false if it is refused.
+    /// Checks a proposer's `ballot` against the promise, and raises the promise if `ballot` is higher. Returns `false` if the ballot is refused.
     #[inline]
     pub(super) fn admit(&mut self, from: ReplicaId, ballot: Ballot, out: &mut Outbox<Self>) -> bool {
         if ballot != self.state.promised {
@@ -59,11 +59,11 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         commit: Index,
         out: &mut Outbox<Self>,
     ) {
-        let unguarded = self.params.mistake == Some(Mistake::PromisePerInstance)
+        let ignores_promise = self.params.mistake == Some(Mistake::PromisePerInstance)
             && ballot < self.state.promised
             && self.role == Role::Follower
             && first > self.state.last();
-        if !unguarded && !self.admit(from, ballot, out) {
+        if !ignores_promise && !self.admit(from, ballot, out) {
             return;
         }
         self.leader = Some(from);
@@ -81,9 +81,9 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
 
     #[inline]
     pub(super) fn accept(&mut self, ballot: Ballot, first: Index, entries: Entries<C>, out: &mut Outbox<Self>) {
-        // A ballot has one value an instance, so an Accept that comes again needs no write.
-        let is_known = |place| self.state.get(first.plus(place)).is_some_and(|instance| instance.ballot == ballot);
-        if out.is_whole() && !(0..entries.len()).all(is_known) {
+        // A ballot has only one value per instance, so a repeated `Accept` needs no write.
+        let is_accepted = |offset| self.state.get(first.plus(offset)).is_some_and(|instance| instance.ballot == ballot);
+        if out.is_whole() && !(0..entries.len()).all(is_accepted) {
             out.persist(Write::Accept(ballot, first, entries.clone()));
         }
         self.state.accept(ballot, first, entries);

@@ -1,4 +1,4 @@
-//! An acceptor's state: one promise, and a row of instances that may have holes.
+//! An acceptor's state: one promise, and a sequence of Paxos instances that may have holes.
 //!
 //! Instances that are accepted together are stored as one run, which shares its values with the message, and has one ballot
 //! and one set of acceptors. A run is split when only a part of it changes.
@@ -6,7 +6,7 @@
 use crate::{Ballot, Checkpoint, Entries, Entry, Index, ReplicaSet, Value};
 use std::hash::{Hash, Hasher};
 
-/// So many of the last runs are looked at one by one.
+/// The number of trailing runs that are scanned linearly before falling back to binary search.
 const LINEAR_SCAN_MAX: usize = 8;
 
 /// An instance with a value.
@@ -14,11 +14,11 @@ const LINEAR_SCAN_MAX: usize = 8;
 #[doc(hidden)]
 pub struct Instance<'a, C> {
     pub entry: &'a Entry<C>,
-    /// The last ballot that was accepted in it; none for a value that was only learned.
+    /// The last ballot accepted in this instance; `Ballot::NONE` for a value that was only learned.
     pub ballot: Ballot,
-    /// Volatile.
+    /// Whether the value is known to be chosen. Not persisted.
     pub chosen: bool,
-    /// Volatile, at the ballot's leader: the other replicas that have accepted it.
+    /// The other replicas that have accepted the value. Tracked only by the ballot's leader, and not persisted.
     pub acceptors: ReplicaSet,
 }
 
@@ -26,7 +26,7 @@ pub struct Instance<'a, C> {
 #[derive(Clone, Debug)]
 pub(super) struct Run<C> {
     first: Index,
-    /// Invariant: `first <= last`, and there is an entry for each.
+    /// The index of the last instance. Invariant: `first <= last`, and `entries` has one entry per instance.
     pub last: Index,
     entries: Entries<C>,
     pub ballot: Ballot,
@@ -48,13 +48,13 @@ impl<C> Run<C> {
     }
 }
 
-/// What survives a crash.
+/// An acceptor's durable state.
 #[derive(Clone, Debug)]
 pub struct Storage<C, S> {
     #[doc(hidden)]
     pub promised: Ballot,
     pub(super) checkpoint: Option<Checkpoint<S>>,
-    /// Invariant: they ascend, do not overlap, and lie after the checkpoint.
+    /// The instances that have a value. Invariant: the runs ascend, do not overlap, and lie after the checkpoint.
     runs: Vec<Run<C>>,
 }
 
@@ -70,9 +70,9 @@ impl<C, S> Default for Storage<C, S> {
 pub enum Write<C, S> {
     /// A promise for all instances.
     Promise(Ballot),
-    /// Values of a ballot, from an instance on.
+    /// Values accepted in a ballot, for consecutive instances starting at the index.
     Accept(Ballot, Index, Entries<C>),
-    /// A checkpoint takes the place of the instances in it.
+    /// A checkpoint that replaces the instances that it covers.
     Compact(Checkpoint<S>),
 }
 
@@ -83,14 +83,14 @@ impl<C: Value, S: Value> Storage<C, S> {
             Write::Promise(ballot) => self.promised = ballot,
             Write::Accept(ballot, first, entries) => self.accept(ballot, first, entries),
             Write::Compact(checkpoint) => {
-                let kept = self.split_before(checkpoint.index.next());
-                self.runs.drain(..kept);
+                let compacted_runs = self.split_before(checkpoint.index.next());
+                self.runs.drain(..compacted_runs);
                 self.checkpoint = Some(checkpoint);
             }
         }
     }
 
-    /// The instances from `first` on that have a value.
+    /// Iterates over the instances from `first` on that have a value.
     #[doc(hidden)]
     pub fn instances_from(&self, first: Index) -> impl Iterator<Item = (Index, Instance<'_, C>)> {
         self.runs[self.run_index(first)..].iter().flat_map(move |run| {
@@ -98,7 +98,7 @@ impl<C: Value, S: Value> Storage<C, S> {
         })
     }
 
-    /// The values from `first` to `last`, between which there is no hole.
+    /// Returns the values from `first` to `last` inclusive. The range must have no hole.
     pub(super) fn values(&self, first: Index, last: Index) -> Entries<C> {
         match self.run(first) {
             Some(run) if last <= run.last => {
@@ -107,19 +107,19 @@ impl<C: Value, S: Value> Storage<C, S> {
             _ => self
                 .instances_from(first)
                 .take_while(|(index, _)| *index <= last)
-                .map(|(_, it)| it.entry.clone())
+                .map(|(_, instance)| instance.entry.clone())
                 .collect(),
         }
     }
 
-    /// The run that begins at `first` and ends at `last` or before; a longer one is split. `None` in a hole.
+    /// Returns the run that begins at `first` and ends at or before `last`, splitting a longer run if necessary. Returns `None` if `first` is a hole.
     #[inline]
     pub(super) fn run_mut(&mut self, first: Index, last: Index) -> Option<&mut Run<C>> {
-        let place = self.split_before(first);
-        if last < self.runs.get(place).filter(|run| run.first == first)?.last {
-            self.split(place, last.next());
+        let run_index = self.split_before(first);
+        if last < self.runs.get(run_index).filter(|run| run.first == first)?.last {
+            self.split(run_index, last.next());
         }
-        self.runs.get_mut(place)
+        self.runs.get_mut(run_index)
     }
 
     #[inline]
@@ -127,10 +127,10 @@ impl<C: Value, S: Value> Storage<C, S> {
         if first > self.last() && !entries.is_empty() {
             return self.runs.push(Run::new(ballot, first, entries));
         }
-        entries.iter().enumerate().for_each(|(place, entry)| self.accept_one(ballot, first.plus(place), entry));
+        entries.iter().enumerate().for_each(|(offset, entry)| self.accept_one(ballot, first.plus(offset), entry));
     }
 
-    /// A value that is known to be chosen stays: a ballot with another value finds no majority.
+    /// Accepts `entry` at `index`. A value known to be chosen is kept, because a ballot with another value cannot reach a majority.
     fn accept_one(&mut self, ballot: Ballot, index: Index, entry: &Entry<C>) {
         match self.run_mut(index, index) {
             Some(run) if run.chosen => run.ballot = ballot,
@@ -138,14 +138,14 @@ impl<C: Value, S: Value> Storage<C, S> {
         }
     }
 
-    /// `entry` is chosen at `index`.
+    /// Records that `entry` is chosen at `index`.
     #[doc(hidden)]
     pub fn learn(&mut self, index: Index, entry: Entry<C>) {
         let ballot = self.run(index).map_or(Ballot::NONE, |run| run.ballot);
         self.put(Run { chosen: true, ..Run::new(ballot, index, Entries::one(entry)) });
     }
 
-    /// Stores a run of one instance, unless that is compacted.
+    /// Stores a run of one instance, unless that instance is already compacted.
     fn put(&mut self, new: Run<C>) {
         if let Some(old) = self.run_mut(new.first, new.last) {
             *old = new;
@@ -154,26 +154,26 @@ impl<C: Value, S: Value> Storage<C, S> {
         }
     }
 
-    /// Ends a run before `index`, and returns how many runs lie before it then.
+    /// Ensures a run boundary just before `index`, and returns the number of runs before that boundary.
     #[inline]
     fn split_before(&mut self, index: Index) -> usize {
-        let place = self.run_index(index);
-        if self.runs.get(place).is_none_or(|run| index <= run.first) {
-            return place;
+        let run_index = self.run_index(index);
+        if self.runs.get(run_index).is_none_or(|run| index <= run.first) {
+            return run_index;
         }
-        self.split(place, index);
-        place + 1
+        self.split(run_index, index);
+        run_index + 1
     }
 
-    /// Makes two of a run, the second from `index` on.
+    /// Splits the run at `run_index` in two, so that the second part starts at `index`.
     #[cold]
-    fn split(&mut self, place: usize, index: Index) {
-        let head = &mut self.runs[place];
+    fn split(&mut self, run_index: usize, index: Index) {
+        let head = &mut self.runs[run_index];
         let count = index.since(head.first) as usize;
         let tail = Run { first: index, entries: head.entries.cut(count, usize::MAX), ..*head };
         head.entries.truncate(count);
         head.last = index.previous();
-        self.runs.insert(place + 1, tail);
+        self.runs.insert(run_index + 1, tail);
     }
 }
 
@@ -193,29 +193,29 @@ impl<C, S> Storage<C, S> {
         self.run(index).map(|run| run.instance(index))
     }
 
-    /// The run that holds `index`.
+    /// Returns the run that holds `index`.
     #[inline]
     pub(super) fn run(&self, index: Index) -> Option<&Run<C>> {
         self.runs.get(self.run_index(index)).filter(|run| run.first <= index)
     }
 
-    /// How many runs end before `index`. Most questions are about the last few.
+    /// Returns the number of runs that end before `index`. Most look-ups concern the last few runs.
     #[inline]
     fn run_index(&self, index: Index) -> usize {
         match self.runs.iter().rev().take(LINEAR_SCAN_MAX).position(|run| run.last < index) {
-            Some(behind) => self.runs.len() - behind,
+            Some(later_runs) => self.runs.len() - later_runs,
             None => self.runs.partition_point(|run| run.last < index),
         }
     }
 
-    /// Every instance after the checkpoint; `None` for a hole.
+    /// Iterates over all instances after the checkpoint, yielding `None` for a hole.
     fn instances(&self) -> impl ExactSizeIterator<Item = Option<Instance<'_, C>>> {
-        (0..self.last().since(self.base()) as usize).map(|place| self.get(self.base().plus(place + 1)))
+        (0..self.last().since(self.base()) as usize).map(|offset| self.get(self.base().plus(offset + 1)))
     }
 }
 
 impl<C: PartialEq, S: PartialEq> PartialEq for Storage<C, S> {
-    /// By what it says, not by how it is cut into runs.
+    /// Compares the contents, regardless of how they are split into runs.
     fn eq(&self, other: &Self) -> bool {
         self.promised == other.promised && self.checkpoint == other.checkpoint && self.instances().eq(other.instances())
     }
@@ -237,7 +237,7 @@ mod tests {
     use switchyard_base::rng::Rng;
 
     #[test]
-    fn a_run_behaves_as_its_instances_do_one_by_one() {
+    fn batched_storage_equals_storage_of_single_instances() {
         let mut rng = Rng::stream(1, "runs");
         let mut batched = Storage::<(), ()>::default();
         let mut single = Storage::default();

@@ -1,12 +1,11 @@
-//! The learner: which instances are chosen, and applying them in order.
+//! The learner, which finds out which instances are chosen and applies them in order.
 
 use super::{Message, Mistake, MultiPaxos, Why, Write};
 use crate::{Ballot, Checkpoint, Entry, Index, Outbox, Payload, Role, Suffix, Term, Value};
 use switchyard_base::ids::ReplicaId;
 
 impl<C: Value, S: Value> MultiPaxos<C, S> {
-    /// The leader of `ballot` says that the instances up to `commit` are chosen. A value of another ballot may not be the one
-    /// it means. Returns the end of the run at `index`, if that is chosen now.
+    /// Marks the run of instances at `index` as chosen, after the leader of `ballot` has announced that all instances up to `commit` are. A value accepted in another ballot is not marked, because it may differ from the leader's. Returns the run's last index if the run is now chosen.
     #[inline]
     pub(super) fn mark_chosen(&mut self, index: Index, commit: Index, ballot: Ballot) -> Option<Index> {
         let Some(run) = self.state.run_mut(index, commit) else {
@@ -16,7 +15,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         run.chosen.then_some(run.last)
     }
 
-    /// Treats a missing instance as a no-op instead of asking for its value. False at the end of the log, which is no hole.
+    /// Treats a missing instance as a no-op instead of asking for its value. Returns `false` at the end of the log, which is not a hole.
     #[cold]
     fn skip_hole(&mut self, index: Index) -> bool {
         let is_hole = index < self.state.last();
@@ -51,14 +50,14 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     }
 
     pub(super) fn on_values(&mut self, from: ReplicaId, values: Suffix<C, S>, out: &mut Outbox<Self>) {
-        // A leader's Commit vouches for the values of its own ballot, which those of a later ballot may differ from.
+        // A leader must not learn values: its `Commit` confirms the values of its own ballot, and those of a later ballot may differ.
         if self.role == Role::Leader || values.last() <= self.commit {
             return;
         }
         out.note(Why::Learned { instance: values.last(), from });
         self.install(values.checkpoint, out);
-        for (place, entry) in values.entries.iter().enumerate().skip(self.commit.since(values.previous) as usize) {
-            self.state.learn(values.previous.plus(place + 1), entry.clone());
+        for (offset, entry) in values.entries.iter().enumerate().skip(self.commit.since(values.previous) as usize) {
+            self.state.learn(values.previous.plus(offset + 1), entry.clone());
         }
         self.execute(out);
     }
@@ -73,7 +72,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         }
     }
 
-    /// Applies up to the first instance that is not known to be chosen. False if that is the next one.
+    /// Applies instances up to the first that is not known to be chosen. Returns whether any were applied.
     #[inline]
     pub(super) fn execute(&mut self, out: &mut Outbox<Self>) -> bool {
         let first = self.commit.next();

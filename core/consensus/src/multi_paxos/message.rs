@@ -6,13 +6,13 @@ use crate::{Alarm, Ballot, Checkpoint, Entries, Entry, Index, Named, Suffix};
 /// An instance, and the ballot and value that were accepted in it.
 pub type Accepted<C> = (Index, Ballot, Entry<C>);
 
-/// What an acceptor has from some instance on.
+/// An acceptor's accepted values from some instance on, as reported in a promise.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Report<C, S> {
-    /// Stands for the instances that are compacted.
+    /// The checkpoint that replaces the compacted instances.
     pub checkpoint: Option<Checkpoint<S>>,
-    /// The others.
+    /// The accepted instances that are not compacted.
     pub accepted: Vec<Accepted<C>>,
 }
 
@@ -25,7 +25,7 @@ pub enum Message<C, S> {
     Prepare { ballot: Ballot, first: Index },
     /// Phase 1b.
     Promise { ballot: Ballot, report: Box<Report<C, S>> },
-    /// Phase 2a, for consecutive instances. It also says what Commit says.
+    /// Phase 2a, for consecutive instances. Also carries the commit index, like `Commit`.
     Accept { ballot: Ballot, first: Index, entries: Entries<C>, commit: Index },
     /// Phase 2b.
     Accepted { ballot: Ballot, first: Index, last: Index },
@@ -53,9 +53,9 @@ kinds! {
 /// A timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// No leader was heard.
+    /// The timeout for hearing from a leader.
     Failure,
-    /// A leader sends Commit, and open instances again.
+    /// The interval at which a leader sends `Commit` and retransmits the instances that are not yet chosen.
     Heartbeat,
 }
 

@@ -1,11 +1,11 @@
-//! The profile of Multi-Paxos: its terminology, the reasons of its decisions, and its mistakes.
+//! The profile of Multi-Paxos: its terminology, the reasons for its decisions, and the deliberate bugs (mistakes) that can be enabled.
 
 use crate::Milestone::{Became, Committed, Other, Voted};
 use crate::profile::{mistakes, reasons};
 use crate::{Ballot, Index, Invariant, Numbering, Profile, ReplicaSet, Role};
 use switchyard_base::ids::ReplicaId;
 
-/// Multi-Paxos for readers.
+/// The human-readable description of Multi-Paxos.
 pub const PROFILE: Profile = Profile {
     numbering: Numbering::Ballots,
     rosetta: [

@@ -1,4 +1,4 @@
-//! The proposer: phase 1 once, the recovery of open instances, and phase 2 for each command.
+//! The proposer: phase 1 once, the recovery of open (not yet chosen) instances, and phase 2 for each command.
 
 use super::instances::Instance;
 use super::{Message, Mistake, MultiPaxos, Report, Timer, Why, Write};
@@ -78,7 +78,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     fn recover(&mut self, out: &mut Outbox<Self>) {
         let adopts = self.params.mistake != Some(Mistake::NoAdoption);
         for (index, ballot, entry) in std::mem::take(&mut self.reported_values) {
-            if self.state.get(index).is_none_or(|own| adopts && !own.chosen && own.ballot < ballot) {
+            if self.state.get(index).is_none_or(|local| adopts && !local.chosen && local.ballot < ballot) {
                 self.state.accept(ballot, index, Entries::one(entry));
             }
         }
@@ -106,7 +106,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         self.commit.plus(self.params.window as usize)
     }
 
-    /// The leader has accepted instances itself. Alone it is the majority.
+    /// Proposes the instances that the leader has accepted itself. In a cluster of one replica, they are chosen at once.
     #[inline]
     fn propose_accepted(&mut self, out: &mut Outbox<Self>) {
         if self.group.others().is_empty() {
@@ -130,7 +130,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         let ballot = self.state.promised;
         let commit = self.commit;
         for to in self.group.others().iter() {
-            let is_open = |it: Instance<C>| it.ballot == ballot && !it.chosen && !it.acceptors.contains(to);
+            let is_open = |instance: Instance<C>| instance.ballot == ballot && !instance.chosen && !instance.acceptors.contains(to);
             let mut first = from;
             for index in (from.0..=end.next().0).map(Index) {
                 if index > end || !self.state.get(index).is_some_and(is_open) {

@@ -7,9 +7,9 @@ use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Entry, Measure, Param, Values};
 
-const WINDOW: u32 = 4_096;
+/*>>DEFAULT_WINDOW*/ const WINDOW: u32 = 4_096;
 
-/// Multi-Paxos as people choose it.
+/// The entry for Multi-Paxos in the table of selectable protocols.
 pub const ENTRY: Entry<Plan> = Entry {
     key: "multi_paxos",
     name: "Multi-Paxos",
@@ -20,7 +20,7 @@ pub const ENTRY: Entry<Plan> = Entry {
     build: |values| {
         let values = KeyedValues(PARAMS, values);
         let window = values.get("window", Values::integer) as u32;
-        values.plan(AnyParams::MultiPaxos(Params { common: Common::of(values), window, mistake: Mistake::of(values) }))
+        values.plan(AnyParams::MultiPaxos(Params { common: Common::of(values), window, mistake: Mistake::from_values(values) }))
     },
 };
 
@@ -37,14 +37,14 @@ const PARAMS: &[Param] = &[
     Mistake::PARAM,
 ];
 
-/// How Multi-Paxos is set up.
+/// The parameters of Multi-Paxos.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Params {
     /// Timers, compaction and reads.
     pub common: Common,
-    /// The most instances that are proposed ahead of the last one applied; from 1.
+    /// The maximum number of instances proposed beyond the last applied one; at least 1.
     pub window: u32,
-    /// The rule that is broken.
+    /// The deliberate bug to enable, if any.
     pub mistake: Option<Mistake>,
 }
 

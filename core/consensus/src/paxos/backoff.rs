@@ -1,13 +1,13 @@
-//! When a candidate tries again: later if its two phases outlast its timeout, and not at all if the holder keeps winning.
+//! Back-off for a candidate for the Paxos lock. The candidate retries later if its two phases outlast its timeout, and gives up if the current lock holder keeps winning decrees.
 //!
 //! Only a late answer makes the timeout grow. A candidate that is cut off hears none, so it is quick again when it returns.
 
 use switchyard_base::clock::Duration;
 
-/// The timeout grows to at most 8 times its configured length.
+/// The maximum number of times that the timeout doubles, so it grows to at most 8 times its configured length.
 const DOUBLINGS_MAX: u8 = 3;
 
-/// A failed holder leaves few values to learn. A candidate that loses more decrees than this competes with a live holder.
+/// The number of lost decrees after which a candidate still retries. A failed lock holder leaves few values to learn, so a candidate that loses more is competing with a live holder.
 const LOST_DECREES_MAX: u8 = 3;
 
 #[derive(Clone, Copy, Debug, Default, Hash)]

@@ -5,25 +5,25 @@ use crate::group::Group;
 use crate::{Ballot, ReplicaSet};
 use switchyard_base::ids::ReplicaId;
 
-/// A proposer needs a second round if it was outbid once, which is ordinary.
-const PATIENT_ROUNDS: u64 = 2;
+/// The number of initial rounds in which every request counts as progress. Needing a second round after being outbid once is normal.
+/*>>GRACE_ROUNDS*/ const PATIENT_ROUNDS: u64 = 2;
 
-/// What an acceptor must not forget.
+/// An acceptor's durable state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Acceptor<V> {
-    /// No lower ballot is accepted.
+    /// The highest promised ballot. No lower ballot is accepted.
     pub promised: Ballot,
     /// The last proposal that was accepted.
     pub accepted: Option<(Ballot, V)>,
 }
 
-/// What a decree wants done.
+/// An action that a [`Decree`] asks its caller to perform.
 pub enum Step<V> {
     Persist(Acceptor<V>),
     Send(ReplicaSet, Synod<V>),
     Note(Why),
-    /// The attempt was outbid: the next one is due after a random time, or two proposers outbid each other for ever.
+    /// Retry after a random delay, because the attempt was outbid. Without the delay, two proposers could outbid each other for ever.
     BackOff,
 }
 
@@ -31,7 +31,7 @@ pub enum Step<V> {
 #[derive(Clone, Debug, Hash)]
 struct Attempt<V> {
     ballot: Ballot,
-    own_value: V,
+    /*>>preferred_value*/ own_value: V,
     /// The accepted proposal with the highest ballot among the promises.
     highest: Option<(Ballot, V)>,
     /// The value of phase 2, once that has begun.
@@ -45,11 +45,11 @@ struct Attempt<V> {
 pub struct Decree<V> {
     group: Group,
     mistake: Option<Mistake>,
-    /// The mistake `any_value`: the first value that a promise reports is kept.
+    /// Whether the deliberate bug `any_value` is enabled, which keeps the first value that a promise reports.
     pub(super) adopts_any: bool,
     pub acceptor: Acceptor<V>,
-    /// The highest ballot in a message.
-    seen: Ballot,
+    /// The highest ballot seen in any message.
+    /*>>highest_seen*/ seen: Ballot,
     attempt: Option<Attempt<V>>,
     pub chosen: Option<V>,
 }
@@ -69,8 +69,8 @@ impl<V: Clone> Decree<V> {
 
     /// Returns whether a request shows that its proposer is making progress.
     ///
-    /// After the first rounds, a repeated or refused request does not. Its sender must not keep others from trying.
-    pub(super) fn deserves_patience(&self, message: &Synod<V>) -> bool {
+    /// After the first rounds, a repeated or refused request is not progress. Its sender must not keep others from trying.
+    /*>>shows_progress*/ pub(super) fn deserves_patience(&self, message: &Synod<V>) -> bool {
         let Acceptor { promised, accepted } = &self.acceptor;
         match message {
             Synod::Prepare { ballot } | Synod::Accept { ballot, .. } if ballot.round() <= PATIENT_ROUNDS => true,
@@ -88,11 +88,11 @@ impl<V: Clone> Decree<V> {
         self.attempt.as_ref().is_some_and(|attempt| *ballot < attempt.ballot)
     }
 
-    pub fn propose(&mut self, own_value: V, steps: &mut Vec<Step<V>>) {
+    pub fn propose(&mut self, preferred_value: V, steps: &mut Vec<Step<V>>) {
         let owner = if self.mistake == Some(Mistake::SameBallot) { ReplicaId(0) } else { self.group.id };
         let ballot = self.acceptor.promised.max(self.seen).outbid(owner);
         steps.push(Step::Note(Why::Prepared { ballot }));
-        self.attempt = Some(Attempt { ballot, own_value, highest: None, proposed: None, answers: ReplicaSet::EMPTY });
+        self.attempt = Some(Attempt { ballot, own_value: preferred_value, highest: None, proposed: None, answers: ReplicaSet::EMPTY });
         self.broadcast(Synod::Prepare { ballot }, steps);
     }
 
@@ -102,7 +102,7 @@ impl<V: Clone> Decree<V> {
         }
     }
 
-    /// Asks the acceptors again that have not answered, unless the ballot is outbid.
+    /// Retransmits the current request to the acceptors that have not answered, unless the ballot is outbid.
     pub fn resend(&mut self, steps: &mut Vec<Step<V>>) {
         let Some(attempt) = self.attempt.as_ref().filter(|attempt| attempt.ballot >= self.seen) else { return };
         let ballot = attempt.ballot;
@@ -165,18 +165,18 @@ impl<V: Clone> Decree<V> {
         if self.mistake != Some(Mistake::AcceptWithoutPromise) {
             self.acceptor.promised = ballot;
         }
-        if self.acceptor.accepted.replace((ballot, value)).is_none_or(|(before, _)| before != ballot) {
+        if self.acceptor.accepted.replace((ballot, value)).is_none_or(|(previous, _)| previous != ballot) {
             steps.push(Step::Persist(self.acceptor.clone()));
         }
         Synod::Accepted { ballot }
     }
 
     fn on_promise(&mut self, from: ReplicaId, ballot: Ballot, accepted: Option<(Ballot, V)>, steps: &mut Vec<Step<V>>) {
-        let Some(attempt) = self.attempt.as_mut().filter(|it| it.ballot == ballot && it.proposed.is_none()) else {
+        let Some(attempt) = self.attempt.as_mut().filter(|attempt| attempt.ballot == ballot && attempt.proposed.is_none()) else {
             return;
         };
         attempt.answers = attempt.answers.with(from);
-        let is_higher = accepted.as_ref().map(|it| it.0) > attempt.highest.as_ref().map(|it| it.0);
+        let is_higher = accepted.as_ref().map(|proposal| proposal.0) > attempt.highest.as_ref().map(|proposal| proposal.0);
         if is_higher && !(self.adopts_any && attempt.highest.is_some()) {
             attempt.highest = accepted;
         }
@@ -192,7 +192,7 @@ impl<V: Clone> Decree<V> {
     }
 
     fn on_accepted(&mut self, from: ReplicaId, ballot: Ballot, steps: &mut Vec<Step<V>>) {
-        let Some(attempt) = self.attempt.as_mut().filter(|it| it.ballot == ballot && it.proposed.is_some()) else {
+        let Some(attempt) = self.attempt.as_mut().filter(|attempt| attempt.ballot == ballot && attempt.proposed.is_some()) else {
             return;
         };
         attempt.answers = attempt.answers.with(from);

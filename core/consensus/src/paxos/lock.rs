@@ -1,4 +1,4 @@
-//! One decree after the other: the lock, and the commands of its holder.
+//! Runs Paxos decrees in sequence, to choose the holder of the lock (the leader) and then the holder's commands.
 //!
 //! A replica proposes only in the decree right after the values that it knows. So a command is chosen only while the lock
 //! under which it was proposed is the latest.
@@ -48,12 +48,12 @@ impl<C: Value, S: Value> Paxos<C, S> {
         Ballot(self.chosen.log().last_term())
     }
 
-    /// The first decree whose value is not known.
+    /// Returns the index of the first decree whose value is not known.
     pub(super) fn first_unchosen(&self) -> Index {
         self.chosen.last().next()
     }
 
-    /// Calls a handler of a decree, and does what it wants done.
+    /// Calls `handler` on the decree at `index`, creating the decree if necessary, and performs the resulting steps.
     pub(super) fn in_decree(
         &mut self,
         index: Index,
@@ -61,8 +61,8 @@ impl<C: Value, S: Value> Paxos<C, S> {
         handler: impl FnOnce(&mut Decree<Entries<C>>, &mut Vec<Step<Entries<C>>>),
     ) {
         let mut steps = Vec::new();
-        let new = || Decree::new(self.group, self.params.mistake, Acceptor::default());
-        let decree = self.decrees.entry(index).or_insert_with(new);
+        let new_decree = || Decree::new(self.group, self.params.mistake, Acceptor::default());
+        let decree = self.decrees.entry(index).or_insert_with(new_decree);
         decree.adopts_any = self.adopts_any;
         handler(decree, &mut steps);
         self.perform(index, steps, out);
@@ -79,7 +79,7 @@ impl<C: Value, S: Value> Paxos<C, S> {
                     out.persist(Write::Acceptor(index, acceptor));
                 }
                 Step::Send(receivers, message) => out.send_all(receivers, || Message::Synod(index, message.clone())),
-                Step::Note(why) => out.note(why),
+                Step::Note(reason) => out.note(reason),
                 Step::BackOff => self.params.common.set_timeout(Timer::Retry, out),
             }
         }
@@ -95,10 +95,10 @@ impl<C: Value, S: Value> Paxos<C, S> {
         message: Synod<Entries<C>>,
         out: &mut Outbox<Self>,
     ) {
-        let asks = matches!(message, Synod::Prepare { .. } | Synod::Accept { .. });
+        let is_request = matches!(message, Synod::Prepare { .. } | Synod::Accept { .. });
         if index >= self.first_unchosen() {
             let decree = self.decrees.get(&index);
-            if asks && self.role == Role::Follower {
+            if is_request && self.role == Role::Follower {
                 if decree.is_none_or(|decree| decree.deserves_patience(&message)) {
                     self.params.common.set_timeout(Timer::Failure, out);
                 }
@@ -106,19 +106,19 @@ impl<C: Value, S: Value> Paxos<C, S> {
                 self.backoff.on_late_answer();
             }
             self.in_decree(index, out, |decree, steps| decree.on_message(from, message, steps));
-        } else if asks {
+        } else if is_request {
             out.send(from, Message::Values(self.chosen.suffix_after(index.previous())));
         }
     }
 
     pub(super) fn on_values(&mut self, from: ReplicaId, values: Box<Suffix<C, S>>, out: &mut Outbox<Self>) {
-        let joins = values.checkpoint.is_some() || values.previous <= self.chosen.last();
-        if !joins || values.last() <= self.chosen.last() {
+        let leaves_no_gap = values.checkpoint.is_some() || values.previous <= self.chosen.last();
+        if !leaves_no_gap || values.last() <= self.chosen.last() {
             return;
         }
         out.note(Why::Learned { index: values.last(), from });
         let lock = self.lock_ballot();
-        // A host has to see each entry of its own leadership applied, and a snapshot skips them.
+        // The host of a leader must see every entry applied, and a snapshot would skip some, so step down first.
         if self.role == Role::Leader && values.previous > self.chosen.last() {
             self.follow(out);
         }
@@ -126,8 +126,8 @@ impl<C: Value, S: Value> Paxos<C, S> {
         self.advance(lock, out);
     }
 
-    /// Applies the values that are known. `before` is the lock as it was without them.
-    fn advance(&mut self, before: Ballot, out: &mut Outbox<Self>) {
+    /// Applies the newly chosen values and updates the role. `previous_lock` is the lock before these values.
+    fn advance(&mut self, previous_lock: Ballot, out: &mut Outbox<Self>) {
         while let Some(value) = self.decrees.get_mut(&self.first_unchosen()).and_then(|decree| decree.chosen.take()) {
             self.chosen.append(value);
         }
@@ -137,14 +137,14 @@ impl<C: Value, S: Value> Paxos<C, S> {
         self.chosen.execute(last, out);
         out.cancel_timer(Timer::Retry);
         match self.role {
-            Role::Candidate if lock == before.outbid(self.group.id) => {
+            Role::Candidate if lock == previous_lock.outbid(self.group.id) => {
                 out.note(Why::HoldsLock { lock });
                 self.role = Role::Leader;
                 self.last_assigned = last;
                 out.cancel_timer(Timer::Failure);
                 out.lead(lock.0);
             }
-            _ if lock != before => self.follow(out),
+            _ if lock != previous_lock => self.follow(out),
             Role::Candidate if self.backoff.retries_after_lost_decree() => self.campaign(out),
             Role::Candidate => self.follow(out),
             Role::Leader => {

@@ -3,7 +3,7 @@
 use crate::profile::kinds;
 use crate::{Alarm, Ballot, Entries, Index, Named, Suffix};
 
-/// A message about one decree over values `V`.
+/// A message of single-decree Paxos (Lamport's Synod protocol) over values `V`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[allow(missing_docs)]
@@ -27,9 +27,9 @@ pub enum Synod<V> {
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[allow(missing_docs)]
 pub enum Message<C, S> {
-    /// About the decree at this place.
+    /// A message for the decree at this log index.
     Synod(Index, Synod<Entries<C>>),
-    /// The holder's heartbeat, with the end of its log.
+    /// The lock holder's heartbeat, with the last index of its log.
     Alive { lock: Ballot, last: Index },
     /// Asks for the chosen values after `last`.
     Learn { last: Index },
@@ -52,11 +52,11 @@ kinds! {
 /// A timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// The holder was not heard, or an attempt at the lock led to nothing.
+    /// The timeout for hearing from the lock holder, or for an attempt to acquire the lock.
     Failure,
-    /// A holder that was outbid tries a higher ballot.
+    /// The delay after which a lock holder that was outbid tries a higher ballot.
     Retry,
-    /// A proposer repeats what is not answered, and the holder says that it is alive.
+    /// The interval at which a proposer retransmits unanswered requests and the lock holder sends `Alive`.
     Heartbeat,
 }
 

@@ -7,7 +7,7 @@ use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Entry, Measure, Param};
 
-/// Paxos as people choose it.
+/// The entry for Paxos in the table of selectable protocols.
 pub const ENTRY: Entry<Plan> = Entry {
     key: "paxos",
     name: "Paxos",
@@ -17,7 +17,7 @@ pub const ENTRY: Entry<Plan> = Entry {
     params: PARAMS,
     build: |values| {
         let values = KeyedValues(PARAMS, values);
-        values.plan(AnyParams::Paxos(Params { common: Common::of(values), mistake: Mistake::of(values) }))
+        values.plan(AnyParams::Paxos(Params { common: Common::of(values), mistake: Mistake::from_values(values) }))
     },
 };
 
@@ -33,12 +33,12 @@ const PARAMS: &[Param] = &[
     Mistake::PARAM,
 ];
 
-/// How Paxos is set up.
+/// The parameters of Paxos.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Params {
     /// Timers, compaction and reads.
     pub common: Common,
-    /// The rule that is broken.
+    /// The deliberate bug to enable, if any.
     pub mistake: Option<Mistake>,
 }
 
@@ -51,7 +51,7 @@ impl Settings for Params {
         self.common.timeout
     }
 
-    /// A candidate needs both phases within one timeout.
+    /// Returns half the minimum timeout, because a candidate must complete both phases within one timeout.
     fn round_trip_max(&self) -> Duration {
         Duration(self.common.timeout[0].0 / 2)
     }

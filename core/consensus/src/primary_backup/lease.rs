@@ -1,22 +1,21 @@
-//! A server and the view service: pings, views, and the lease.
+//! A server's side of the exchange with the view service: pings, views, and the lease.
 //!
-//! A lease counts from when its ping left, because the answer may have taken any time. Each ping starts a timer; the answer
-//! makes that timer count.
+//! A lease is measured from when its ping was sent, because the reply may have taken any amount of time. Each ping starts a timer, which becomes the lease's expiry if the reply grants a lease.
 
 use super::{Message, PrimaryBackup, Timer, View, Why};
 use crate::group::Acks;
 use crate::{Outbox, ReplicaSet, Value};
 use switchyard_base::clock::Duration;
 
-/// Pings by their numbers, which only grow.
+/// A server's lease, tracked by ping numbers, which only grow.
 #[derive(Clone, Debug, Hash)]
 #[doc(hidden)]
 pub struct Lease {
-    /// The last that was sent.
+    /// The number of the last ping sent.
     pub sent_ping: u64,
-    /// The last that earned a lease.
+    /// The number of the last ping for which a lease was granted.
     pub granted_ping: u64,
-    /// The last whose time is over.
+    /// The number of the last ping whose lease period has expired.
     lapsed_ping: u64,
 }
 
@@ -31,7 +30,7 @@ impl Lease {
 }
 
 impl<C: Value, S: Value> PrimaryBackup<C, S> {
-    /// Servers ping one after the other, so the first of them is the first primary.
+    /// Counts the start and schedules the first ping. Pings are staggered by server ID, so the first server becomes the first primary.
     pub(super) fn start_server(&mut self, out: &mut Outbox<Self>) {
         self.durable.start_count += 1;
         out.persist((self.durable, None));
@@ -59,8 +58,8 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         self.begin_serving(out);
     }
 
-    /// Takes a view, if it is a later one.
-    pub(super) fn enter(&mut self, view: View, out: &mut Outbox<Self>) {
+    /// Adopts `view` if it is newer than the current one.
+    /*>>enter_view*/ pub(super) fn enter(&mut self, view: View, out: &mut Outbox<Self>) {
         let Some(primary) = view.primary.filter(|_| view.number > self.durable.view.number) else { return };
         self.durable.view = view;
         self.serving = false;

@@ -4,20 +4,20 @@ use crate::profile::kinds;
 use crate::{Alarm, Entries, Index, Named, ReplicaSet, Suffix, Term};
 use switchyard_base::ids::ReplicaId;
 
-/// Which servers hold the state.
+/// A numbered assignment of the primary and its backups, which are the servers that hold the state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct View {
-    /// Counted from 1.
+    /// The view number, counted from 1.
     pub number: Term,
-    /// `None` before the first view.
+    /// The primary; `None` before the first view.
     pub primary: Option<ReplicaId>,
     /// The backups.
     pub backups: ReplicaSet,
 }
 
 impl View {
-    /// The primary and the backups.
+    /// Returns the primary and the backups.
     pub fn members(&self) -> ReplicaSet {
         self.primary.map_or(self.backups, |primary| self.backups.with(primary))
     }
@@ -30,17 +30,17 @@ impl View {
 pub enum Message<C, S> {
     /// A server is alive and has the state of `view`.
     Ping { view: Term, ping: u64 },
-    /// The service's answer to that ping.
+    /// The view service's reply to the ping with the number `ping`.
     View { view: View, lease: bool, ping: u64 },
     /// The primary's whole state.
     Sync { view: View, log: Box<Suffix<C, S>>, commit: Index },
-    /// It is durable.
+    /// A backup's confirmation that the state from `Sync` is durable.
     Synced { view: Term },
     /// Writes from index `first` on.
     Replicate { view: Term, first: Index, entries: Entries<C>, commit: Index },
-    /// Everything up to `index` is durable.
+    /// A backup's confirmation that everything up to `index` is durable.
     Replicated { view: Term, index: Index },
-    /// Refuses a primary of an earlier view. To the primary of `view`, it says that the sender's state is out of date.
+    /// A rejection of the primary of a view before `view`. When sent to the primary of `view` itself, it reports that the sender's state is out of date.
     Stale { view: Term },
 }
 
@@ -57,15 +57,15 @@ kinds! {
 /// A timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// A server pings.
+    /// The interval at which a server pings the view service.
     Ping,
-    /// The lease that this ping may have earned is over.
+    /// The expiry of the lease that may have been granted for the ping with this number.
     Hold(u64),
-    /// The service looks whether the view has to change.
+    /// The interval at which the view service checks whether the view must change.
     Tick,
-    /// The last lease that the service gave is over.
+    /// The expiry of the last lease that the view service granted.
     Lease,
-    /// The service has not heard this server for the length of a lease.
+    /// The view service's timeout for hearing from this server, which is as long as a lease.
     Silent(ReplicaId),
 }
 

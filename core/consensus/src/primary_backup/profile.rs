@@ -1,11 +1,11 @@
-//! The profile of primary-backup: its terminology, the reasons of its decisions, and its mistakes.
+//! The profile of primary-backup: its terminology, the reasons for its decisions, and the deliberate bugs (mistakes) that can be enabled.
 
 use crate::Milestone::{Became, Committed, Other};
 use crate::profile::{mistakes, reasons};
 use crate::{Index, Invariant, Numbering, Profile, ReplicaSet, Role, Term};
 use switchyard_base::ids::ReplicaId;
 
-/// Primary-backup for readers.
+/// The human-readable description of primary-backup.
 pub const PROFILE: Profile = Profile {
     numbering: Numbering::FromOne,
     rosetta: [

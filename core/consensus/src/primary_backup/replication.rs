@@ -1,4 +1,4 @@
-//! A primary and its backups: the whole state once a view, then each write.
+//! Replication from a primary to its backups: the full state once per view, then each write.
 
 use super::{Message, Mistake, PrimaryBackup, Silence, View, Why};
 use crate::serve::{CommitWaiters, Serve};
@@ -16,7 +16,7 @@ impl<C: Value, S: Value> Serve for PrimaryBackup<C, S> {
         self.count_acks(out);
     }
 
-    /// The service alone decides who leads: all that a server can do is ping.
+    /// Pings the view service. A server can do no more, because the service alone chooses the primary.
     fn campaign(&mut self, out: &mut Outbox<Self>) {
         if !self.is_service() {
             self.ping(out);
@@ -69,7 +69,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         out.send_all(receivers.intersection(view.backups), sync);
     }
 
-    /// Takes the primary's state. Within a view only a longer log is taken, so a repeated Sync undoes no write.
+    /// Adopts the primary's state. Within a view only a longer log is adopted, so a repeated `Sync` undoes no write.
     pub(super) fn on_sync(&mut self, view: View, log: Box<Suffix<C, S>>, commit: Index, out: &mut Outbox<Self>) {
         self.enter(view, out);
         self.silence = Silence::JUST_HEARD;

@@ -1,4 +1,4 @@
-//! A backup asks its primary for the state again.
+//! Resynchronization, in which a backup asks its primary for the full state again.
 //!
 //! A primary sends nothing that a backup has acknowledged, and announces each commit index once. So only the backup can
 //! notice that a restart, a disk or a lost message has left it behind.
@@ -6,11 +6,10 @@
 use super::{Message, PrimaryBackup};
 use crate::{Outbox, Value};
 
-/// A backup asks after this many pings without a message of the primary. They take two leases, which is long enough for the
-/// service to replace a primary that has failed.
+/// The number of pings without a message from the primary after which a backup asks for the state. They span two leases, which is long enough for the view service to replace a failed primary.
 const SILENT_PINGS_MAX: u8 = 8;
 
-/// How long a backup has not heard its primary.
+/// The time for which a backup has not heard from its primary, counted in pings.
 #[derive(Clone, Copy, Debug, Default, Hash)]
 pub(super) struct Silence {
     pings: u8,

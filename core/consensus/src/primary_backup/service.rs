@@ -1,21 +1,21 @@
-//! The view service: it hears pings, gives leases and changes the view.
+//! The view service, which receives pings, grants leases and changes the view.
 
 use super::{Message, Mistake, PING_BITS, PrimaryBackup, Timer, View, Why};
 use crate::{Outbox, REPLICAS_MAX, ReplicaSet, Term, Value};
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
 
-/// What the service holds in memory.
+/// The volatile state of the view service.
 #[derive(Clone, Debug, Default, Hash)]
 #[doc(hidden)]
 pub struct Service {
-    /// True while a lease may be running.
+    /// Whether a granted lease may still be valid.
     pub leased: bool,
     /// The servers that pinged within the length of a lease.
     pub alive: ReplicaSet,
     /// The backups that have not yet reported any state. Their pings may be older than the primary's acknowledgement.
     joining: ReplicaSet,
-    /// The number of each joining backup's last ping, or 0 before its first. A number that does not follow it shows a restart.
+    /// The number of each joining backup's last ping, or 0 before its first. A ping number out of sequence reveals a restart.
     last_pings: [u64; REPLICAS_MAX],
 }
 
@@ -34,7 +34,7 @@ impl Service {
 }
 
 impl<C: Value, S: Value> PrimaryBackup<C, S> {
-    /// A service that restarts has forgotten its leases and pings. It changes nothing for the length of a lease.
+    /// Starts the view service. After a restart it has forgotten its leases and pings, so it changes nothing for the length of a lease.
     pub(super) fn start_service(&mut self, out: &mut Outbox<Self>) {
         if self.durable.view.primary.is_some() {
             self.grant_lease(out);
@@ -48,25 +48,25 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         out.set_timer(Timer::Lease, self.params.lease, self.params.lease);
     }
 
-    pub(super) fn on_ping(&mut self, from: ReplicaId, has: Term, ping: u64, out: &mut Outbox<Self>) {
+    pub(super) fn on_ping(&mut self, from: ReplicaId, synced_view: Term, ping: u64, out: &mut Outbox<Self>) {
         let is_first = self.durable.view.primary.is_none();
         if is_first {
             self.change_view(from, ReplicaSet::EMPTY, out);
         }
         let view = self.durable.view;
-        let is_joining = self.service.is_joining(from, has, ping);
-        // In an acknowledged view every member had the state, so one without has lost it.
-        if has == Term(0) && !is_joining && self.is_view_acked() && view.members().contains(from) {
+        let is_joining = self.service.is_joining(from, synced_view, ping);
+        // In an acknowledged view every member had the state, so a member that reports none has lost it.
+        if synced_view == Term(0) && !is_joining && self.is_view_acked() && view.members().contains(from) {
             self.service.alive = self.service.alive.without(from);
         } else {
             self.service.alive = self.service.alive.with(from);
             out.set_timer(Timer::Silent(from), self.params.lease, self.params.lease);
         }
-        let lease = view.primary == Some(from) && (is_first || has > Term(0));
+        let lease = view.primary == Some(from) && (is_first || synced_view > Term(0));
         if lease {
             self.grant_lease(out);
-            if has == view.number && !self.is_view_acked() {
-                self.durable.synced_view = has;
+            if synced_view == view.number && !self.is_view_acked() {
+                self.durable.synced_view = synced_view;
                 out.persist((self.durable, None));
             }
         }
@@ -89,15 +89,15 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         out.set_timer(Timer::Tick, self.params.interval(), self.params.interval());
         let view = self.durable.view;
         let alive = self.service.alive;
-        let living = view.backups.intersection(alive);
+        let live_backups = view.backups.intersection(alive);
         // A spare has no state, and never becomes primary.
-        let primary = if self.service.leased { view.primary } else { living.iter().next() };
+        let primary = if self.service.leased { view.primary } else { live_backups.iter().next() };
         // A primary cannot acknowledge a view with a dead backup. It has the state, so it can safely get other backups.
-        let drops_backup = self.service.leased && living != view.backups;
+        let drops_backup = self.service.leased && live_backups != view.backups;
         let Some(primary) = primary.filter(|_| self.can_change_view() || drops_backup) else { return };
-        let kept = living.without(primary);
-        let wanted = usize::from(self.params.backups).saturating_sub(kept.len());
-        let backups = kept.union(alive.difference(view.members()).iter().take(wanted).collect());
+        let remaining_backups = live_backups.without(primary);
+        let vacancies = usize::from(self.params.backups).saturating_sub(remaining_backups.len());
+        let backups = remaining_backups.union(alive.difference(view.members()).iter().take(vacancies).collect());
         if (Some(primary), backups) != (view.primary, view.backups) {
             self.change_view(primary, backups, out);
         }
@@ -113,7 +113,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         self.service.joining = self.service.joining.union(backups.difference(self.durable.view.members()));
         self.durable.view = View { number: view, primary: Some(primary), backups };
         out.persist((self.durable, None));
-        // The acknowledgement is what gives a new primary time to learn of its view. Without that rule a lease has to.
+        // Waiting for the acknowledgement normally gives a new primary time to learn of its view. This deliberate bug skips the wait, so a lease has to provide that time.
         if self.params.mistake == Some(Mistake::ViewUnacked) {
             self.grant_lease(out);
         }

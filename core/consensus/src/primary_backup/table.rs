@@ -8,8 +8,9 @@ use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind, Values};
 
 const MILLION: u128 = 1_000_000;
+const PINGS_PER_LEASE: u64 = 4;
 
-/// Primary-backup as people choose it.
+/// The entry for primary-backup in the table of selectable protocols.
 pub const ENTRY: Entry<Plan> = Entry {
     key: "primary_backup",
     name: "Primary-backup",
@@ -24,7 +25,7 @@ pub const ENTRY: Entry<Plan> = Entry {
             lease: values.get("lease", Values::duration),
             drift_ppm: (values.get("drift", Values::real) * 1e6 + 0.5) as u32,
             snapshot_entries: values.get(SNAPSHOT_ENTRIES.key, Values::integer) as u64,
-            mistake: Mistake::of(values),
+            mistake: Mistake::from_values(values),
         }))
     },
 };
@@ -52,18 +53,18 @@ const PARAMS: &[Param] = &[
     Mistake::PARAM,
 ];
 
-/// How primary-backup is set up.
+/// The parameters of primary-backup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Params {
-    /// How many backups a view should have.
+    /// The target number of backups in a view.
     pub backups: u8,
-    /// How long the service waits after a ping, on its own clock.
+    /// The lease duration: the time that the view service waits after a ping, on its own clock.
     pub lease: Duration,
-    /// How wrong a clock may be, in millionths.
+    /// The maximum clock drift, in parts per million.
     pub drift_ppm: u32,
-    /// A snapshot is due after so many applied entries; 0 for never.
+    /// The number of applied entries after which a snapshot is due; 0 disables snapshots.
     pub snapshot_entries: u64,
-    /// The rule that is broken.
+    /// The deliberate bug to enable, if any.
     pub mistake: Option<Mistake>,
 }
 
@@ -80,15 +81,15 @@ impl Default for Params {
 }
 
 impl Params {
-    /// How long the primary serves after it sent a ping: on the slowest clock that is over before `lease` on the fastest.
+    /// Returns how long the primary may serve after sending a ping. On the slowest clock, this time ends before `lease` does on the fastest.
     pub fn hold(&self) -> Duration {
         let drift = if self.mistake == Some(Mistake::SlowClock) { 0 } else { u128::from(self.drift_ppm) };
         Duration((u128::from(self.lease.0) * MILLION.saturating_sub(drift) / (MILLION + drift)) as u64)
     }
 
-    /// The time between two pings.
-    pub(super) fn interval(&self) -> Duration {
-        Duration(self.lease.0 / 4)
+    /// Returns the time between two pings.
+    /*>>ping_interval*/ pub(super) fn interval(&self) -> Duration {
+        Duration(self.lease.0 / PINGS_PER_LEASE)
     }
 }
 
@@ -101,7 +102,7 @@ impl Settings for Params {
         [self.lease, self.lease + self.lease]
     }
 
-    /// The answer to a ping has to arrive while the lease of the previous ping runs.
+    /// Returns the longest round trip with which the reply to a ping arrives while the lease of the previous ping is still valid.
     fn round_trip_max(&self) -> Duration {
         self.hold().saturating_sub(self.interval())
     }

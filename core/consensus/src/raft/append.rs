@@ -1,11 +1,11 @@
-//! Replication, the follower's side: the log becomes the leader's (paper section 5.3).
+//! The follower's side of log replication, which makes its log match the leader's (Raft paper, section 5.3).
 
 use super::{AppendRule, Appended, FollowReason, LastEntry, Message, Raft, RaftOutbox, Why};
 use crate::{Entries, Index, Role, Term, Value};
 use switchyard_base::ids::ReplicaId;
 
 impl<C: Value, S: Value> Raft<C, S> {
-    /// The sender leads this term.
+    /// Accepts `from` as the leader of the current term.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn follow(&mut self, from: ReplicaId, out: &mut RaftOutbox<C, S>) {
         if self.role != Role::Follower || self.leader != Some(from) {
@@ -14,7 +14,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.on_leader_heard(out);
     }
 
-    /// Stores what follows an entry that both logs have; refuses what follows one that this log lacks.
+    /// Handles `AppendEntries`: stores `entries` if the log contains `previous`, and rejects them otherwise.
     pub(super) fn on_append_entries(
         &mut self,
         from: ReplicaId,
@@ -33,22 +33,22 @@ impl<C: Value, S: Value> Raft<C, S> {
             Ok(match_index) => {
                 let rules = &self.params.rules;
                 let last = self.storage.log.last_index();
-                let known = if rules.only_matched_commit { match_index } else { last };
+                let commit_limit = if rules.only_matched_commit { match_index } else { last };
                 let match_index = if rules.only_matched_acknowledged { match_index } else { last };
-                self.learn_commit(leader_commit, known, out);
+                self.learn_commit(leader_commit, commit_limit, out);
                 Appended::Accepted { match_index }
             }
             Err(rule) => {
                 let hint = self.conflict_hint(previous);
                 let LastEntry { term: prev_log_term, index: prev_log_index } = previous;
-                let own_term = self.storage.log.term_at(prev_log_index);
+                let local_term = self.storage.log.term_at(prev_log_index);
                 out.note(Why::AppendRejected {
                     leader: from,
                     rule,
                     term,
                     prev_log_index,
                     prev_log_term,
-                    own_term,
+                    own_term: local_term,
                     hint,
                 });
                 Appended::Rejected { prev_log_index, hint }
@@ -57,7 +57,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         out.send_with(from, || Message::AppendEntriesReply { term, round, outcome });
     }
 
-    /// Cuts the log after an append that had nothing new. What is committed stays, since the host has applied it.
+    /// Truncates the log after an append that had no new entries, which only a deliberate bug does. Committed entries are kept, since the host has applied them. Returns the new last index if anything was removed.
     #[cold]
     fn truncate_after(&mut self, index: Index, out: &mut RaftOutbox<C, S>) -> Option<Index> {
         let end = Some(index.max(self.commit_index)).filter(|end| *end < self.storage.log.last_index())?;
@@ -65,14 +65,14 @@ impl<C: Value, S: Value> Raft<C, S> {
         Some(end)
     }
 
-    /// The last entry that the leader's log may share, going by its term at `previous`.
+    /// Returns the last local entry that the leader's log may share, judging by the leader's term at `previous`.
     fn conflict_hint(&self, previous: LastEntry) -> Option<(Index, Term)> {
         let index = self.storage.log.conflict_by_term(previous.index, previous.term);
         let term = self.storage.log.term_at(index).filter(|_| self.params.fast_backtracking)?;
         Some((index, term))
     }
 
-    /// Stores the entries that are new; the last entry that is the leader's, or the rule that was broken.
+    /// Stores the entries that are new. Returns the last index known to match the leader's log, or the rule that rejects the append.
     fn store(
         &mut self,
         from: ReplicaId,
@@ -82,7 +82,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     ) -> Result<Index, AppendRule> {
         let log = &self.storage.log;
         let prev_log_index = previous.index;
-        // What follows the last entry is the rule, and needs no search.
+        // Fast path: the entries usually follow the last entry directly, which needs no search.
         if previous == self.last_entry() {
             let match_index = previous.index.plus(entries.len());
             if !entries.is_empty() {
@@ -91,7 +91,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             out.note(Why::AppendAccepted { leader: from, prev_log_index, match_index, cut_after: None });
             return Ok(match_index);
         }
-        // What is before the base is committed, so the leader's log has the same there.
+        // Compacted entries are committed, so they match the leader's log.
         let base = log.base_index();
         if previous.index < base {
             entries.advance(usize::try_from(base.since(previous.index)).unwrap_or(usize::MAX));
@@ -105,8 +105,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
         let match_index = previous.index.plus(entries.len());
         let first = previous.index.next();
-        // An append may be late and shorter than the log: only a conflict cuts (figure 2, AppendEntries rule 3).
-        let fresh = if previous.index == log.last_index() {
+        // A delayed append may end before the log does, so only a conflict truncates (figure 2, AppendEntries rule 3).
+        let matching_count = if previous.index == log.last_index() {
             0
         } else {
             (first.0..)
@@ -115,10 +115,10 @@ impl<C: Value, S: Value> Raft<C, S> {
                 .unwrap_or(entries.len())
         };
         let mut cut_after = None;
-        if fresh < entries.len() {
-            let previous = previous.index.plus(fresh);
+        if matching_count < entries.len() {
+            let previous = previous.index.plus(matching_count);
             cut_after = (previous < log.last_index()).then_some(previous);
-            entries.advance(fresh);
+            entries.advance(matching_count);
             self.persist_entries(previous, entries, out);
         } else if !self.params.rules.only_conflicts_cut {
             cut_after = self.truncate_after(match_index, out);

@@ -1,12 +1,11 @@
-//! Committing, and applying what is committed (paper sections 5.3 and 5.4.2).
+//! Committing and applying entries (Raft paper, sections 5.3 and 5.4.2).
 
 use super::{Raft, RaftOutbox, Why};
 use crate::{Entries, Index, Role, Value, quorum};
 
 impl<C: Value, S: Value> Raft<C, S> {
-    /// Commits what a quorum has, if it is of this term: an entry of an earlier one can still be replaced, even on a
-    /// majority (section 5.4.2, figure 8), and commits with the first of this term that follows it.
-    pub(super) fn count_matches(&mut self, out: &mut RaftOutbox<C, S>) {
+    /// Commits the highest entry that a quorum has, if it belongs to the current term. An entry of an earlier term can still be overwritten, even on a majority (section 5.4.2, figure 8), so it commits only with a later entry of the current term.
+    /*>>advance_commit*/ pub(super) fn count_matches(&mut self, out: &mut RaftOutbox<C, S>) {
         let last = self.storage.log.last_index();
         let peers = &self.leadership.peers;
         let matched = |id| {
@@ -21,27 +20,25 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// A peer has come to `index`, which is not committed. What [`Self::count_matches`] would find needs no sorting where
-    /// this peer is the one that made a majority, or where nothing new has one.
-    pub(super) fn count_match(&mut self, index: Index, out: &mut RaftOutbox<C, S>) {
+    /// Advances the commit index after a peer has matched the uncommitted `index`. Has the result of [`Self::advance_commit`], but avoids sorting if this peer completes a majority, or if no new entry has one.
+    /*>>advance_commit_after_match*/ pub(super) fn count_match(&mut self, index: Index, out: &mut RaftOutbox<C, S>) {
         let members = self.quorum_membership();
         let needed = quorum::majority(members.voters.len());
         let counted = if self.params.rules.only_voters_commit { members.voters } else { members.everybody() };
-        let with = |index: Index| {
+        let replica_count_at = |index: Index| {
             let voters = self.leadership.peers.iter().filter(|peer| counted.contains(peer.id));
             voters.filter(|peer| peer.match_index >= index).count() + usize::from(members.voters.contains(self.id))
         };
         if members.is_joint() {
-            self.count_matches(out)
-        } else if with(index) == needed {
-            self.commit_reached(index, out)
-        } else if with(self.commit_index.next()) < needed {
-        } else {
+self.count_matches(out)
+} else if replica_count_at(index) == needed {
+self.commit_reached(index, out)
+} else if replica_count_at(self.commit_index.next()) >= needed {
             self.count_matches(out)
         }
     }
 
-    /// A quorum has everything up to `index`.
+    /// Commits up to `index`, which a quorum has replicated, unless that entry is from an earlier term.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn commit_reached(&mut self, index: Index, out: &mut RaftOutbox<C, S>) {
         if index <= self.commit_index {
@@ -62,10 +59,10 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Commits up to `index`, and applies.
+    /// Commits and applies the entries up to `index`.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn commit(&mut self, index: Index, out: &mut RaftOutbox<C, S>) {
-        let before = std::mem::replace(&mut self.commit_index, index);
+        let previous_commit = std::mem::replace(&mut self.commit_index, index);
         self.apply(index.min(self.storage.log.last_index()), out);
         // An entry of this term follows everything that earlier leaders may have committed (section 8).
         if self.role == Role::Leader && !self.leadership.is_ready && self.committed_in_term() {
@@ -74,12 +71,12 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
         self.answer_waiting_reads(out);
         self.ask_for_snapshot(out);
-        if self.membership_index > before || self.membership.is_joint() {
-            self.advance_membership(before, out);
+        if self.membership_index > previous_commit || self.membership.is_joint() {
+            self.advance_membership(previous_commit, out);
         }
     }
 
-    /// Applies what is committed up to `last`, a run of the log at a time.
+    /// Applies the committed entries up to `last`, one contiguously stored slice of the log at a time.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn apply(&mut self, last: Index, out: &mut RaftOutbox<C, S>) {
         if !out.is_whole() {
@@ -100,7 +97,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Commits what the leader has committed, as far as this log is known to be the leader's.
+    /// Adopts the leader's commit index, up to `match_index`, the last index known to match the leader's log.
     pub(super) fn learn_commit(&mut self, leader_commit: Index, match_index: Index, out: &mut RaftOutbox<C, S>) {
         let index = leader_commit.min(match_index);
         if index > self.commit_index {

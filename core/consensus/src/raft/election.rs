@@ -1,4 +1,4 @@
-//! Elections: who may ask, who votes, who wins (paper section 5.2 and 5.4.1; dissertation sections 4.2.3, 6.2, 9.6).
+//! Leader election (Raft paper, sections 5.2 and 5.4.1; Ongaro's dissertation, sections 4.2.3, 6.2 and 9.6).
 
 use super::{Campaign, FollowReason, LastEntry, Message, Raft, RaftOutbox, Timer, VoteRule, Why};
 use crate::quorum::{self, VoteResult};
@@ -6,12 +6,11 @@ use crate::{Entries, Entry, Payload, ReplicaSet, Role, Term, Value};
 use switchyard_base::ids::ReplicaId;
 
 impl<C: Value, S: Value> Raft<C, S> {
-    /// Voters campaign; and so does who was a voter until a configuration that is not known to be committed: those that
-    /// have it may be the only ones whose logs are good enough, and none of them a voter (dissertation section 4.2.2).
+    /// Returns whether this replica may start an election. Voters may, and so may a replica whose removal is not known to be committed: the replicas that have the new configuration may be the only ones with up-to-date logs, and none of them may be a voter (dissertation section 4.2.2).
     pub(super) fn may_campaign(&self) -> bool {
         let was_voter = || {
-            let before = self.storage.membership_at(self.membership_index.previous(), self.initial_membership);
-            self.membership_index > self.commit_index && before.1.votes(self.id)
+            let previous = self.storage.membership_at(self.membership_index.previous(), self.initial_membership);
+            self.membership_index > self.commit_index && previous.1.votes(self.id)
         };
         self.membership.votes(self.id) || was_voter()
     }
@@ -23,7 +22,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// A leader of this term was heard: waiting begins anew.
+    /// Restarts the election and stickiness timers after hearing from the current leader.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn on_leader_heard(&mut self, out: &mut RaftOutbox<C, S>) {
         if out.is_whole() {
@@ -36,7 +35,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Steps down, or stays down, in `term`, which is this one or a later one.
+    /// Becomes or remains a follower in `term`, which is the current term or a later one.
     pub(super) fn become_follower(
         &mut self,
         term: Term,
@@ -93,7 +92,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// No leader was heard of: campaign.
+    /// Starts a pre-vote or an election after no leader was heard in time.
     pub(super) fn on_election_timeout(&mut self, out: &mut RaftOutbox<C, S>) {
         if !self.may_campaign() {
             out.note(Why::CannotCampaign { term: self.storage.current_term });
@@ -116,7 +115,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.ask_for_votes(term, Campaign::PreVote, out);
     }
 
-    /// Begins the next term with a vote for itself.
+    /// Starts an election in the next term, in which the replica votes for itself.
     pub(super) fn become_candidate(&mut self, campaign: Campaign, out: &mut RaftOutbox<C, S>) {
         let term = self.storage.current_term.next();
         self.persist_vote(term, Some(self.id), out);
@@ -137,7 +136,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.count_votes(out);
     }
 
-    /// Decides on a request for a vote. The rules, in their order: stickiness, term, one vote a term, the better log.
+    /// Handles `RequestVote`. Checks, in this order: leader stickiness, the term, one vote per term, and whether the candidate's log is up to date.
     pub(super) fn on_request_vote(
         &mut self,
         from: ReplicaId,
@@ -146,15 +145,15 @@ impl<C: Value, S: Value> Raft<C, S> {
         campaign: Campaign,
         out: &mut RaftOutbox<C, S>,
     ) {
-        let own_term = self.storage.current_term;
+        let local_term = self.storage.current_term;
         let pre_vote = campaign == Campaign::PreVote;
         // Another message may have raised the term since the leader was heard. That leader's lease still runs, so an
         // undecided election in this replica's own term is refused like one in a later term.
         let is_undecided = !pre_vote && self.leader.is_none() && self.storage.voted_for.is_none();
-        let would_depose = term > own_term || term == own_term && is_undecided;
+        let would_depose = term > local_term || term == local_term && is_undecided;
         let sticky = self.leader_alive() && campaign != Campaign::Transfer && would_depose;
         // The term of a candidate that disturbs a live leader is ignored too.
-        if term > own_term && !pre_vote && !sticky {
+        if term > local_term && !pre_vote && !sticky {
             self.adopt_candidate_term(term, last, out);
         }
         let (granted, rule) =
@@ -165,7 +164,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             campaign,
             granted,
             rule,
-            own_term,
+            own_term: local_term,
             voted_for: self.storage.voted_for,
             candidate_last: last,
             own_last: self.last_entry(),
@@ -176,12 +175,12 @@ impl<C: Value, S: Value> Raft<C, S> {
             }
             self.set_election_timer(out);
         }
-        // The grant of a pre-vote names the term it is for; everything else tells the voter's own.
+        // A granted pre-vote carries the requested term. All other replies carry the voter's term.
         let term = if granted && pre_vote { term } else { self.storage.current_term };
         out.send(from, Message::RequestVoteReply { term, granted, pre_vote });
     }
 
-    /// A leader hears itself.
+    /// Returns whether leader stickiness applies, because this replica has recently heard a leader or is the leader.
     fn leader_alive(&self) -> bool {
         self.params.leader_stickiness && (self.leader_heard || self.role == Role::Leader)
     }
@@ -206,7 +205,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// A voter would vote for it in `term`. An answer to an earlier campaign is for an earlier term.
+    /// Handles a pre-vote granted for `term`. A reply to an earlier campaign has an earlier term and is ignored.
     pub(super) fn on_pre_vote_granted(&mut self, from: ReplicaId, term: Term, out: &mut RaftOutbox<C, S>) {
         if self.role != Role::PreCandidate || term != self.storage.current_term.next() {
             out.note(Why::Ignored { from: Some(from), term, timer: None });
@@ -215,7 +214,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.count_vote(from, true, out);
     }
 
-    /// An answer of this term.
+    /// Handles a vote reply of the current term.
     pub(super) fn on_request_vote_reply(
         &mut self,
         from: ReplicaId,
@@ -223,15 +222,15 @@ impl<C: Value, S: Value> Raft<C, S> {
         pre_vote: bool,
         out: &mut RaftOutbox<C, S>,
     ) {
-        let asked = if pre_vote { Role::PreCandidate } else { Role::Candidate };
-        if self.role != asked {
+        let expected_role = if pre_vote { Role::PreCandidate } else { Role::Candidate };
+        if self.role != expected_role {
             out.note(Why::Ignored { from: Some(from), term: self.storage.current_term, timer: None });
             return;
         }
         self.count_vote(from, granted, out);
     }
 
-    /// The first answer of a voter counts.
+    /// Records a vote. Only the first reply of each voter counts.
     fn count_vote(&mut self, from: ReplicaId, granted: bool, out: &mut RaftOutbox<C, S>) {
         if !self.votes_granted.contains(from) && !self.votes_refused.contains(from) {
             let votes = if granted { &mut self.votes_granted } else { &mut self.votes_refused };
@@ -250,7 +249,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.count_votes(out);
     }
 
-    /// A counter in place of a set: the repeated vote stands for a voter that has not given one.
+    /// Simulates the bug of keeping a counter instead of a set of votes, by crediting a repeated vote to a voter that has not granted one.
     #[cold]
     #[inline(never)]
     fn count_duplicate_vote(&mut self) {
@@ -260,7 +259,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// A candidate that cannot win any more waits for its timeout, as in the paper; a pre-candidate follows again.
+    /// Acts on the current tally. A candidate that can no longer win waits for its timeout, as in the paper; a pre-candidate becomes a follower again.
     fn count_votes(&mut self, out: &mut RaftOutbox<C, S>) {
         let result = quorum::vote(&self.quorum_membership(), self.votes_granted, self.votes_refused);
         match (self.role, result) {
@@ -273,7 +272,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Leads from here on. The empty entry of its own term lets it commit what earlier terms left (section 5.4.2, 8).
+    /// Becomes the leader and appends a no-op, which allows the entries of earlier terms to commit (sections 5.4.2 and 8).
     fn become_leader(&mut self, out: &mut RaftOutbox<C, S>) {
         let term = self.storage.current_term;
         out.note(Why::BecameLeader {
@@ -299,21 +298,20 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.append_as_leader(Entries::one(Entry { term, payload: Payload::Noop }), out);
     }
 
-    /// An election timeout has passed: does a quorum still answer? A leader that hears no quorum cannot commit, and
-    /// its clients are better off elsewhere (dissertation section 6.2).
+    /// Checks, once per election timeout, that a quorum still answers. A leader without a quorum cannot commit, so with `check_quorum` it steps down and its clients can look elsewhere (dissertation section 6.2).
     pub(super) fn on_check_quorum(&mut self, out: &mut RaftOutbox<C, S>) {
         for peer in &mut self.leadership.peers {
             peer.was_active = std::mem::take(&mut peer.active);
         }
         let heard = self.leadership.peers.iter().filter(|peer| peer.was_active).map(|peer| peer.id);
         let heard: ReplicaSet = heard.chain([self.id]).collect();
-        let holds = quorum::is_quorum(&self.quorum_membership(), heard);
+        let has_quorum = quorum::is_quorum(&self.quorum_membership(), heard);
         let voters = self.membership.voters.union(self.membership.outgoing);
         if self.params.check_quorum {
             let heard = voters.intersection(heard).len() as u8;
-            out.note(Why::QuorumChecked { heard, voters: voters.len() as u8, holds });
+            out.note(Why::QuorumChecked { heard, voters: voters.len() as u8, holds: has_quorum });
         }
-        if holds || !self.params.check_quorum {
+        if has_quorum || !self.params.check_quorum {
             out.set_timer(Timer::CheckQuorum, self.params.election_timeout_max, self.params.election_timeout_max);
         } else {
             self.become_follower(self.storage.current_term, None, FollowReason::QuorumSilent, out)

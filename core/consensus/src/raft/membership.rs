@@ -1,9 +1,6 @@
-//! Changes of the members: one at a time, or any number by way of a joint configuration (paper section 6;
-//! dissertation chapter 4).
+//! Membership changes: one server at a time, or any number through joint consensus (Raft paper, section 6; Ongaro's dissertation, chapter 4).
 //!
-//! A configuration counts from when it is in the log, committed or not, and stops counting when it is cut off. Two
-//! configurations that follow one another must not have disjoint majorities; adding or removing one voter keeps that,
-//! and so does asking both majorities while joint.
+//! A configuration takes effect when it is appended to the log, committed or not, and is reverted if it is truncated. Consecutive configurations must not have disjoint majorities. Adding or removing a single voter guarantees that, and so does requiring both majorities during joint consensus.
 
 use super::replication::{Peer, Progress};
 use super::{FollowReason, Raft, RaftOutbox, Why};
@@ -36,7 +33,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.append_as_leader(Entries::one(Entry { term, payload: Payload::Membership(membership) }), out);
     }
 
-    /// What the members become by `change`, or why not.
+    /// Returns the membership that results from `change`, or the reason for refusing it.
     fn plan_membership(&self, change: Change) -> Result<Membership, Refusal> {
         if self.leadership.transfer.is_some() {
             return Err(Refusal::Transferring);
@@ -44,7 +41,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         if self.membership_index > self.commit_index || self.membership.is_joint() {
             return Err(Refusal::ChangeInProgress);
         }
-        // Else a change left over by an earlier leader could commit beside this one, each by a majority of its own.
+        // Otherwise this change and one left over by an earlier leader could both commit, with disjoint majorities.
         if !self.committed_in_term() && self.params.rules.change_after_commit {
             return Err(Refusal::NothingCommittedInTerm);
         }
@@ -63,10 +60,10 @@ impl<C: Value, S: Value> Raft<C, S> {
                 next.voters = voters.without(id);
                 next.learners = learners.without(id);
             }
-            Change::Joint { voters: to, learners } => {
-                next.learners = learners.difference(to);
-                if to != voters {
-                    next.voters = to;
+            Change::Joint { voters: new_voters, learners } => {
+                next.learners = learners.difference(new_voters);
+                if new_voters != voters {
+                    next.voters = new_voters;
                     next.outgoing = voters;
                 }
             }
@@ -88,7 +85,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         })
     }
 
-    /// The log has changed: the members may have, too.
+    /// Reloads the membership after the log has changed.
     pub(super) fn refresh_membership(&mut self, out: &mut RaftOutbox<C, S>) {
         let (index, membership) = self.storage.membership(self.initial_membership);
         if (index, membership) == (self.membership_index, self.membership) {
@@ -103,25 +100,22 @@ impl<C: Value, S: Value> Raft<C, S> {
             Why::MembershipTaken { index, membership }
         });
         match self.role {
-            // A newcomer is offered the entry that made it one.
+            // Replication to a new member starts with the entry that added it.
             Role::Leader => self.sync_peers(index.previous()),
             _ => self.set_election_timer(out),
         }
     }
 
-    /// Knows exactly the peers of the present configuration. What is known of old ones stays; new ones are taken to have
-    /// everything up to `last`.
+    /// Makes the list of peers match the current configuration. Existing peers keep their progress; new ones are assumed to have everything up to `last`.
     pub(super) fn sync_peers(&mut self, last: Index) {
         let others = self.membership.everybody().without(self.id);
         self.leadership.peers.retain(|peer| others.contains(peer.id));
-        let known: ReplicaSet = self.leadership.peers.iter().map(|peer| peer.id).collect();
-        self.leadership.peers.extend(others.difference(known).iter().map(|id| Peer::new(id, last)));
+        let existing: ReplicaSet = self.leadership.peers.iter().map(|peer| peer.id).collect();
+        self.leadership.peers.extend(others.difference(existing).iter().map(|id| Peer::new(id, last)));
         self.leadership.peers.order_by_key(|peer| peer.id);
     }
 
-    /// Something was committed, with it perhaps the members. From a joint configuration the leader goes on to the new one,
-    /// also when the joint one was committed by a leader before it; a leader that is no voter in the end has done its
-    /// work.
+    /// Continues a membership change after the commit index has advanced. The leader moves from a committed joint configuration to the new one, even if an earlier leader committed it. A leader that is no voter in the final configuration steps down.
     pub(super) fn advance_membership(&mut self, committed_before: Index, out: &mut RaftOutbox<C, S>) {
         let index = self.membership_index;
         let membership = self.membership;
@@ -129,8 +123,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         if settled || index > self.commit_index {
             return;
         }
-        let news = index > committed_before;
-        if news {
+        let newly_committed = index > committed_before;
+        if newly_committed {
             out.note(Why::MembershipCommitted { index, membership });
         }
         if self.role != Role::Leader {
@@ -138,8 +132,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
         if membership.is_joint() {
             self.append_membership(membership.settled(), out);
-        } else if news && !membership.voters.contains(self.id) {
-            // One last word, so that the others know what is committed.
+        } else if newly_committed && !membership.voters.contains(self.id) {
+            // Send a last heartbeat, so that the others learn the commit index.
             self.send_heartbeats(out);
             self.become_follower(self.storage.current_term, None, FollowReason::Removed, out);
         }

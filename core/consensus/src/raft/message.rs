@@ -1,124 +1,122 @@
-//! What Raft's replicas send to one another, and the names of their timers.
+//! The messages and timers of Raft.
 
 use super::Reads;
 use crate::{Alarm, Entries, Index, Membership, Named, PeerMessage, Purpose, RequestId, Term, Value};
 use serde::Serialize;
 
-/// Why a candidate asks for votes.
+/// The kind of campaign for which a candidate requests votes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "serde", derive(serde::Deserialize))]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Campaign {
-    /// To learn whether it could win; nothing changes by the answer (dissertation section 9.6).
+    /// A trial to learn whether the candidate could win. Replying changes no state (dissertation section 9.6).
     PreVote,
-    /// To be elected.
+    /// A normal election.
     Election,
-    /// To be elected at the leader's own wish: stickiness does not apply (dissertation section 3.10).
+    /// An election that the leader asked for, so leader stickiness does not apply (dissertation section 3.10).
     Transfer,
 }
 
-/// What became of the entries of an append.
+/// The outcome of an `AppendEntries` request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "serde", derive(serde::Deserialize))]
 #[serde(rename_all = "snake_case")]
 pub enum Appended {
-    /// The follower's log is the leader's up to here.
+    /// The follower's log matches the leader's up to `match_index`.
     Accepted {
-        /// The last entry that is known to be the same.
+        /// The last index at which the logs are known to match.
         match_index: Index,
     },
     /// The follower lacks the entry that the append was to follow.
     Rejected {
-        /// That entry's place.
+        /// The index of the missing entry.
         prev_log_index: Index,
-        /// With fast backtracking, the place and term of the follower's last entry that may be shared.
+        /// The index and term of the follower's last entry that may match, if fast backtracking is enabled.
         hint: Option<(Index, Term)>,
     },
-    /// The append was of a term that is over. It says nothing about the logs, nor about who follows whom: the sender may
-    /// lead again by now, in the very term of this answer.
+    /// The append was from an earlier term. This implies nothing about the logs or the leadership: the sender may be the leader again by now, even in the term of this reply.
     Stale,
 }
 
-/// A message between replicas. Each carries its sender's term, but a request for a pre-vote carries the term it is
-/// about, and so does the answer that grants it.
+/// A message between replicas. Each carries its sender's term, except that a pre-vote request and a reply that grants it carry the term of the prospective election.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(Serialize, serde::Deserialize))]
 pub enum Message<C, S> {
     /// A candidate asks for a vote.
     RequestVote {
-        /// The candidate's term; before a pre-vote's election the one it would have.
+        /// The candidate's term; in a pre-vote, the term that the election would have.
         term: Term,
-        /// Its last entry.
+        /// The index of the candidate's last log entry.
         last_log_index: Index,
-        /// That entry's term.
+        /// The term of the candidate's last log entry.
         last_log_term: Term,
-        /// Why it asks.
+        /// The kind of campaign.
         campaign: Campaign,
     },
-    /// The answer.
+    /// The reply to `RequestVote`.
     RequestVoteReply {
-        /// The voter's term; of a granted pre-vote, the term that was asked about.
+        /// The voter's term; for a granted pre-vote, the requested term.
         term: Term,
         /// Whether the candidate has the vote.
         granted: bool,
-        /// Whether it was a pre-vote.
+        /// Whether the request was for a pre-vote.
         pre_vote: bool,
     },
     /// The leader replicates entries; without any, it is a heartbeat.
     AppendEntries {
         /// The leader's term.
         term: Term,
-        /// The entry before the first.
+        /// The index of the entry that precedes `entries`.
         prev_log_index: Index,
-        /// That entry's term.
+        /// The term of the entry at `prev_log_index`.
         prev_log_term: Term,
         /// The entries.
         entries: Entries<C>,
         /// The leader's commit index.
         leader_commit: Index,
-        /// The leader's latest round of heartbeats, to be sent back.
+        /// The leader's latest heartbeat round, which the reply echoes.
         round: u64,
     },
-    /// The answer.
+    /// The reply to `AppendEntries`.
     AppendEntriesReply {
         /// The follower's term.
         term: Term,
-        /// The round of the append.
+        /// The heartbeat round of the request.
         round: u64,
-        /// What became of it.
+        /// The outcome of the request.
         outcome: Appended,
     },
-    /// The leader sends a piece of its snapshot.
+    /// The leader sends a chunk of its snapshot.
     InstallSnapshot {
         /// The leader's term.
         term: Term,
-        /// The snapshot's last entry.
+        /// The index of the last entry that the snapshot covers.
         last_included_index: Index,
-        /// That entry's term.
+        /// The term of the entry at `last_included_index`.
         last_included_term: Term,
-        /// The members as of that entry, and where they were decided.
+        /// The membership as of `last_included_index`, with the index of the entry that set it.
         membership: (Index, Membership),
-        /// Where this piece begins, in bytes.
+        /// The chunk's offset in bytes.
         offset: u64,
-        /// Its length in bytes.
+        /// The chunk's length in bytes.
         length: u64,
-        /// The whole, with its length in bytes, when this piece is the last.
+        /// The complete state and its size in bytes, present only in the last chunk.
         state: Option<(S, u64)>,
-        /// The leader's latest round of heartbeats, to be sent back.
+        /// The leader's latest heartbeat round, which the reply echoes.
         round: u64,
     },
-    /// The answer.
+    /// The reply to `InstallSnapshot`.
     InstallSnapshotReply {
         /// The follower's term.
         term: Term,
-        /// Which snapshot.
+        /// The last index of the snapshot, which identifies it.
         last_included_index: Index,
-        /// How many of its bytes the follower has.
+        /// The number of snapshot bytes that the follower has received.
         received: u64,
-        /// True when the follower has all that is in it.
+        /// Whether the follower now has everything that the snapshot covers.
         installed: bool,
-        /// The round of the piece.
+        /// The heartbeat round of the request.
         round: u64,
     },
     /// The leader wants the receiver to campaign at once.
@@ -126,28 +124,28 @@ pub enum Message<C, S> {
         /// The leader's term.
         term: Term,
     },
-    /// A follower was asked to read.
+    /// A follower asks the leader for the read index of a client's read.
     ReadIndex {
         /// The follower's term.
         term: Term,
         /// The request.
         id: RequestId,
-        /// How it is to be answered.
+        /// The read mode.
         reads: Reads,
     },
-    /// The leader's answer.
+    /// The reply to `ReadIndex`.
     ReadIndexReply {
         /// The leader's term.
         term: Term,
         /// The request.
         id: RequestId,
-        /// What the read has to see; `None` when the leader cannot say.
+        /// The index that must be applied before the read is answered; `None` if the sender cannot confirm one.
         index: Option<Index>,
     },
 }
 
 impl<C, S> Message<C, S> {
-    /// The term it carries.
+    /// Returns the term that the message carries.
     pub const fn term(&self) -> Term {
         match *self {
             Self::RequestVote { term, .. }
@@ -179,6 +177,7 @@ impl<C: Value, S: Value> PeerMessage for Message<C, S> {
     ];
 
     fn kind(&self) -> u8 {
+        // Each number is an index into `KINDS`.
         match self {
             Self::RequestVote { campaign: Campaign::PreVote, .. } => 0,
             Self::RequestVote { .. } => 1,
@@ -210,17 +209,17 @@ impl<C: Value, S: Value> PeerMessage for Message<C, S> {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Timer {
-    /// No leader was heard: campaign.
+    /// The election timeout, after which a replica that has heard no leader campaigns.
     Election,
-    /// A leader makes itself heard.
+    /// The interval at which a leader sends heartbeats.
     Heartbeat,
-    /// A leader looks whom it heard of.
+    /// The interval at which a leader checks that it has heard from a quorum.
     CheckQuorum,
-    /// The leader was not heard for the shortest election timeout: votes may be given again.
+    /// The minimum election timeout since the leader was last heard, after which votes may be granted again.
     Stickiness,
-    /// What this round of heartbeats was good for ends.
+    /// The expiry of the lease from the heartbeat round with this number.
     Lease(u64),
-    /// A transfer took too long.
+    /// The timeout of a leadership transfer.
     Transfer,
 }
 

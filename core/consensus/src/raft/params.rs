@@ -4,58 +4,47 @@ use crate::Reads;
 use serde::{Deserialize, Serialize};
 use switchyard_base::clock::Duration;
 
-/// How Raft is set up. The help of each field says what it does and which way it pulls.
+/// The parameters of Raft. Each field documents its effect and its trade-off.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Params {
-    /// The shortest time a follower waits for its leader before it campaigns. Much longer than a broadcast takes, or
-    /// healthy leaders are deposed. Default 150 ms.
+    /// The minimum time that a follower waits for its leader before it campaigns. Must be much longer than a broadcast takes, or healthy leaders are deposed. Default 150 ms.
     pub election_timeout_min: Duration,
-    /// The longest such time. The wider the range, the rarer split votes, and the longer the longest wait. Default
-    /// 300 ms.
+    /// The maximum election timeout. A wider range makes split votes rarer and the worst-case wait longer. Default 300 ms.
     pub election_timeout_max: Duration,
-    /// How often a leader makes itself heard. Well below the election timeout. Default 50 ms.
+    /// The heartbeat interval, which should be well below the election timeout. Default 50 ms.
     pub heartbeat: Duration,
-    /// Ask whether an election could be won before starting it: a replica that was cut off comes back without deposing
-    /// the leader by its higher term. Costs one more round trip an election. Default true.
+    /// Whether to ask if an election could be won before starting it, so that a partitioned replica returns without deposing the leader by a higher term. Costs one more round trip per election. Default true.
     pub pre_vote: bool,
-    /// A leader that hears from no quorum for an election timeout steps down, so that its clients look elsewhere.
-    /// Default true.
+    /// Whether a leader that hears from no quorum for an election timeout steps down, so that its clients look elsewhere. Default true.
     pub check_quorum: bool,
-    /// Ignore requests for votes while a leader is heard: removed or half cut off replicas depose no leader. Leases need
-    /// it. Default true.
+    /// Whether to refuse vote requests while a leader is heard, so that removed or partly partitioned replicas depose no leader. Leases require it. Default true.
     pub leader_stickiness: bool,
-    /// A refused append tells where the logs may part, so that the leader goes back a term at a time, not an entry at
-    /// a time. Default true.
+    /// Whether a rejected append reports where the logs may diverge, so that the leader backtracks a term at a time instead of an entry at a time. Default true.
     pub fast_backtracking: bool,
-    /// Send entries without waiting for the answer to those before. Default true.
+    /// Whether to send entries before earlier ones are acknowledged. Default true.
     pub pipelining: bool,
-    /// The most entries in one message; from 1. Default 256.
+    /// The maximum number of entries in one message; at least 1. Default 256.
     pub append_entries_max: u32,
-    /// The most entries on the way to one follower; from 1. Default 4096.
+    /// The maximum number of unacknowledged entries per follower; at least 1. Default 4096.
     pub in_flight_entries_max: u32,
-    /// Tell followers of a new commit index at once, not with the next append or heartbeat: fresher followers, more
-    /// messages. Default false.
+    /// Whether to send a new commit index at once instead of with the next append or heartbeat. Keeps followers fresher at the cost of more messages. Default false.
     pub eager_commit: bool,
-    /// Ask for a snapshot when so many entries were applied since the last; 0 for never. Default 1000.
+    /// The number of entries applied since the last snapshot at which a new one is requested; 0 disables snapshots. Default 1000.
     pub snapshot_entries: u64,
-    /// Entries that stay in the log after they are in a snapshot, for followers that are only a little behind.
-    /// Default 0.
+    /// The number of entries kept in the log although a snapshot covers them, for followers that are only slightly behind. Default 0.
     pub trailing_entries: u64,
-    /// The most bytes of a snapshot in one message; from 1. Default 65,536.
+    /// The maximum number of snapshot bytes in one message; at least 1. Default 65,536.
     pub snapshot_chunk_bytes: u64,
-    /// How reads are answered. Default `read_index`.
+    /// The read mode. Default `read_index`.
     pub reads: Reads,
-    /// How long a lease lasts from when the round of heartbeats that renewed it was sent. It must end before any
-    /// follower can vote again: shorter than `election_timeout_min` divided by how much faster a follower's clock can
-    /// run than the leader's. Default 120 ms, good for clocks that drift apart by less than a quarter.
+    /// The lease duration, measured from when the heartbeat round that renewed the lease was sent. The lease must end before any follower can vote again, so it must be shorter than `election_timeout_min` divided by the factor by which a follower's clock can outrun the leader's. Default 120 ms, which is safe for clock rates that differ by less than a quarter.
     pub lease: Duration,
-    /// How many entries a learner may lack when it is made a voter. Default 64.
+    /// The maximum number of entries that a learner may lack when it is promoted to a voter. Default 64.
     pub catch_up_entries: u64,
-    /// How long a transfer of leadership may take before the leader goes on leading: about an election timeout. Default
-    /// 300 ms.
+    /// The time after which the leader aborts a leadership transfer; about an election timeout. Default 300 ms.
     pub transfer_timeout: Duration,
-    /// Which rules hold. The parameter `mistake` breaks one.
+    /// The protocol rules that are enforced. The parameter `mistake` disables one.
     #[doc(hidden)]
     #[serde(skip)]
     pub rules: Rules,
@@ -88,7 +77,7 @@ impl Default for Params {
 }
 
 impl Params {
-    /// What the paper's figure 2 has and nothing more.
+    /// Returns the parameters of basic Raft as in figure 2 of the paper, without extensions.
     pub fn paper() -> Self {
         Self {
             pre_vote: false,
@@ -111,9 +100,9 @@ pub struct Rules {
     pub log_up_to_date: bool,
     /// Only entries of the leader's own term are committed by counting (section 5.4.2).
     pub own_term_commit: bool,
-    /// One vote a term (section 5.2).
+    /// A replica votes at most once per term (section 5.2).
     pub one_vote_per_term: bool,
-    /// Both majorities of a joint configuration (section 6).
+    /// A joint configuration requires both majorities (section 6).
     pub joint_majorities: bool,
     /// Entries are appended only after the entry that they follow in the leader's log (section 5.3).
     pub consistency_check: bool,
@@ -125,7 +114,7 @@ pub struct Rules {
     pub read_after_commit: bool,
     /// An append of an old term is answered with the current term (figure 2).
     pub stale_answered: bool,
-    /// Only a conflict cuts a follower's log (figure 2, AppendEntries rule 3).
+    /// Only a conflict truncates a follower's log (figure 2, AppendEntries rule 3).
     pub only_conflicts_cut: bool,
     /// A follower commits no further than the last entry of the append (figure 2, AppendEntries rule 5).
     pub only_matched_commit: bool,
@@ -136,7 +125,7 @@ pub struct Rules {
 }
 
 impl Rules {
-    /// Every rule.
+    /// All rules enabled.
     pub const ALL: Self = Self {
         vote_persisted: true,
         log_up_to_date: true,

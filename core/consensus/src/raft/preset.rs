@@ -5,19 +5,19 @@ use super::{Raft, RaftOutbox, Storage};
 use crate::{Boot, Index, Protocol, ReplicaSet, Role, Value};
 use switchyard_base::ids::ReplicaId;
 
-/// What a replica is, and what only that role knows.
+/// The role of a preset replica, with the state specific to that role.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SettingRole {
-    /// It follows `leader`, whom it has heard just now if there is one.
+    /// A follower that has just heard from `leader`, if there is one.
     Follower {
-        /// Who leads.
+        /// The current leader, if known.
         leader: Option<ReplicaId>,
     },
-    /// It asks whether it could win; its own vote is counted.
+    /// A pre-candidate that has counted its own pre-vote.
     PreCandidate,
-    /// It campaigns; its own vote is counted.
+    /// A candidate that has counted its own vote.
     Candidate,
-    /// It leads. Peers that are not named have, as far as it knows, nothing, and were sent everything.
+    /// A leader. Peers that are not listed have been sent all entries and have acknowledged none.
     Leader {
         /// `match_index` of peers.
         matched: Vec<(ReplicaId, Index)>,
@@ -29,14 +29,14 @@ pub enum SettingRole {
 /// The volatile state of a replica.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Setting {
-    /// What it is.
+    /// The replica's role.
     pub role: SettingRole,
-    /// What it has committed and applied.
+    /// The index up to which the replica has committed and applied entries.
     pub commit_index: Index,
 }
 
 impl<C: Value, S: Value> Raft<C, S> {
-    /// A replica that has reached this setting, with `boot` for what is durable and `out` for the timers that run.
+    /// Creates a replica with the durable state of `boot` and the volatile state of `setting`. Its timers are set through `out`.
     pub fn in_setting(boot: Boot<Self>, setting: Setting, out: &mut RaftOutbox<C, S>) -> Self {
         let mut raft = Self::start(boot, out);
         let Storage { log, .. } = &raft.storage;
@@ -63,18 +63,18 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     fn set_leader(&mut self, matched: &[(ReplicaId, Index)], next: &[(ReplicaId, Index)]) {
-        let given = |of: &[(ReplicaId, Index)], id| of.iter().find(|(peer, _)| *peer == id).map(|(_, index)| *index);
+        let lookup = |indices: &[(ReplicaId, Index)], id| indices.iter().find(|(peer, _)| *peer == id).map(|(_, index)| *index);
         self.role = Role::Leader;
         self.leader = Some(self.id);
         self.leadership.heartbeat_round = 1;
         let last = self.storage.log.last_index();
         self.sync_peers(last);
         for peer in &mut self.leadership.peers {
-            peer.match_index = given(matched, peer.id).unwrap_or_default().min(last);
-            let sent = given(matched, peer.id).map_or(last.next(), |_| peer.match_index.next());
-            peer.next_index = given(next, peer.id).unwrap_or(sent).max(peer.match_index.next()).min(last.next());
+            peer.match_index = lookup(matched, peer.id).unwrap_or_default().min(last);
+            let default_next = lookup(matched, peer.id).map_or(last.next(), |_| peer.match_index.next());
+            peer.next_index = lookup(next, peer.id).unwrap_or(default_next).max(peer.match_index.next()).min(last.next());
             peer.progress = Progress::Replicate;
-            // An exercise states what a peer has, so no refusal puts that in doubt.
+            // The exercise prescribes the peer's `match_index`, so no rejected append may reset it.
             peer.matched_round = u64::MAX;
         }
     }

@@ -1,4 +1,4 @@
-//! The profile of Raft: its terminology and its mistakes.
+//! The profile of Raft: its terminology and the deliberate bugs (mistakes) that can be enabled.
 
 use super::Rules;
 use crate::common::KeyedValues;
@@ -6,7 +6,7 @@ use crate::profile::mistakes;
 use crate::{Invariant, MISTAKE, Numbering, Profile};
 use switchyard_base::policy::{ParamKind, Values};
 
-/// Raft for readers. Its reasons have several sentences each, which the page has.
+/// The human-readable description of Raft. `reasons` is empty, because each of Raft's reasons has several sentences, which the web page defines.
 pub const PROFILE: Profile = Profile {
     numbering: Numbering::FromOne,
     rosetta: [
@@ -51,10 +51,10 @@ mistakes! {
 }
 
 impl Rules {
-    pub(super) fn of(values: KeyedValues<'_>) -> Self {
-        let mistake = Mistake::of(values);
-        let place = values.get(MISTAKE, Values::choice);
-        let is_kept = |key| !matches!(Mistake::PARAM.kind, ParamKind::Choice { options, .. } if options[place] == key);
+    /*>>from_values*/ pub(super) fn of(values: KeyedValues<'_>) -> Self {
+        let mistake = Mistake::from_values(values);
+        let choice = values.get(MISTAKE, Values::choice);
+        let is_not_selected = |key| !matches!(Mistake::PARAM.kind, ParamKind::Choice { options, .. } if options[choice] == key);
         Self {
             vote_persisted: mistake != Some(Mistake::VoteForgotten),
             log_up_to_date: mistake != Some(Mistake::AnyLog),
@@ -66,10 +66,10 @@ impl Rules {
             only_voters_commit: mistake != Some(Mistake::LearnerCounted),
             read_after_commit: mistake != Some(Mistake::EarlyRead),
             stale_answered: mistake != Some(Mistake::StaleIgnored),
-            only_conflicts_cut: is_kept("stale_append_cuts"),
-            only_matched_commit: is_kept("commit_unmatched"),
-            only_matched_acknowledged: is_kept("ack_last_index"),
-            change_after_commit: is_kept("early_change"),
+            only_conflicts_cut: is_not_selected("stale_append_cuts"),
+            only_matched_commit: is_not_selected("commit_unmatched"),
+            only_matched_acknowledged: is_not_selected("ack_last_index"),
+            change_after_commit: is_not_selected("early_change"),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Reads that see every completed write, without an entry in the log (paper section 8; dissertation section 6.4).
+//! Linearizable reads that need no log entry (Raft paper, section 8; Ongaro's dissertation, section 6.4).
 //!
 //! A leader does not know by itself that it still leads. It notes its commit index, sends a round of heartbeats, and
 //! answers when a quorum has answered the round: no other leader can have been elected before the read was asked. It also
@@ -15,7 +15,7 @@ use crate::{Index, Refusal, RequestId, Response, Role, Value, quorum};
 use std::collections::VecDeque;
 use switchyard_base::ids::ReplicaId;
 
-/// A read that waits for its round.
+/// A read that waits for a quorum to answer its heartbeat round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct PendingRead {
     origin: ReadOrigin,
@@ -34,9 +34,9 @@ struct ReadOrigin {
 /// The reads of a leader.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct ReadQueue {
-    /// Those that wait for their round, in the order of the rounds.
+    /// The reads that wait for their heartbeat round, ordered by round.
     pending: VecDeque<PendingRead>,
-    /// Those that wait until an entry of this term is committed.
+    /// The reads that wait until an entry of the current term is committed.
     early: Vec<ReadOrigin>,
 }
 
@@ -47,19 +47,19 @@ impl ReadQueue {
 }
 
 impl<C: Value, S: Value> Raft<C, S> {
-    /// Whether everything that earlier leaders committed is known to be committed here.
+    /// Returns whether an entry of the current term is committed, and with it everything that earlier leaders committed.
     pub(super) fn committed_in_term(&self) -> bool {
         self.storage.log.term_at(self.commit_index) == Some(self.storage.current_term)
     }
 
-    /// Whether no other leader can have been elected, clocks permitting.
+    /// Returns whether this replica holds a lease, so that no other leader can have been elected if clock drift is within its bound.
     pub(super) fn holds_lease(&self) -> bool {
-        let lead = &self.leadership;
+        let leadership = &self.leadership;
         self.role == Role::Leader
             && self.params.reads == Reads::Lease
             && self.params.leader_stickiness
-            && !lead.gave_up_lease
-            && lead.confirmed_round > lead.lapsed_round
+            && !leadership.gave_up_lease
+            && leadership.confirmed_round > leadership.lapsed_round
     }
 
     pub(super) fn on_read(&mut self, id: RequestId, reads: Reads, out: &mut RaftOutbox<C, S>) {
@@ -116,7 +116,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.confirm_round(out);
     }
 
-    /// The next round of heartbeats begins.
+    /// Starts the next heartbeat round.
     pub(super) fn begin_round(&mut self, out: &mut RaftOutbox<C, S>) {
         self.leadership.heartbeat_round += 1;
         if self.params.reads == Reads::Lease {
@@ -124,22 +124,22 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Reads that came before anything was committed in this term begin now.
+    /// Processes the reads that arrived before any entry of the current term was committed.
     pub(super) fn begin_early_reads(&mut self, out: &mut RaftOutbox<C, S>) {
         if !self.leadership.reads.early.is_empty() && self.committed_in_term() {
-            for asker in std::mem::take(&mut self.leadership.reads.early) {
-                self.read_as_leader(asker, out);
+            for origin in std::mem::take(&mut self.leadership.reads.early) {
+                self.read_as_leader(origin, out);
             }
         }
     }
 
-    /// A peer answered a round: a quorum may have.
+    /// Updates the latest heartbeat round that a quorum has answered, and answers the reads that it confirms.
     pub(super) fn confirm_round(&mut self, out: &mut RaftOutbox<C, S>) {
-        let own = self.leadership.heartbeat_round;
+        let current_round = self.leadership.heartbeat_round;
         let peers = &self.leadership.peers;
         let answered = |id| {
             if id == self.id {
-                Index(own)
+                Index(current_round)
             } else {
                 peers.iter().find(|peer| peer.id == id).map_or(Index::ZERO, |peer| Index(peer.answered_round))
             }
@@ -163,8 +163,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    fn answer_read(&self, asker: ReadOrigin, result: Result<Index, Refusal>, out: &mut RaftOutbox<C, S>) {
-        let ReadOrigin { id, replica, .. } = asker;
+    fn answer_read(&self, origin: ReadOrigin, result: Result<Index, Refusal>, out: &mut RaftOutbox<C, S>) {
+        let ReadOrigin { id, replica, .. } = origin;
         match (replica, result) {
             (Some(to), _) => {
                 out.send(to, Message::ReadIndexReply { term: self.storage.current_term, id, index: result.ok() });
@@ -174,15 +174,15 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// A leader that steps down confirms nothing any more.
+    /// Refuses all queued reads, because a leader that steps down can no longer confirm them.
     pub(super) fn fail_reads(&mut self, out: &mut RaftOutbox<C, S>) {
         let ReadQueue { pending, early } = std::mem::take(&mut self.leadership.reads);
-        for asker in pending.into_iter().map(|pending| pending.origin).chain(early) {
-            self.answer_read(asker, Err(Refusal::LeadershipLost), out);
+        for origin in pending.into_iter().map(|pending| pending.origin).chain(early) {
+            self.answer_read(origin, Err(Refusal::LeadershipLost), out);
         }
     }
 
-    /// Answers the reads whose index is applied here.
+    /// Answers the reads whose index has been applied locally.
     pub(super) fn answer_waiting_reads(&mut self, out: &mut RaftOutbox<C, S>) {
         if self.waiting_reads.is_empty() {
             return;

@@ -1,11 +1,11 @@
-//! Snapshots in place of long logs, and sending them in pieces (paper section 7).
+//! Log compaction by snapshots, and their transfer in chunks (Raft paper, section 7).
 
 use super::replication::Progress;
 use super::{Message, Raft, RaftOutbox, Snapshot, Why, Write};
 use crate::{Index, Role, Term, Value};
 use switchyard_base::ids::ReplicaId;
 
-/// A snapshot that is arriving, piece by piece and in order.
+/// A snapshot that is being received in consecutive chunks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct IncomingSnapshot {
     index: Index,
@@ -18,10 +18,10 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.storage.snapshot.as_ref().map_or(Index::ZERO, |snapshot| snapshot.last_included_index)
     }
 
-    /// Asks for a snapshot when the last one is old. Not while a peer is being sent the last one: it would begin anew.
+    /// Asks the host for a snapshot if one is due. Waits while a peer is being sent the previous snapshot, because the transfer would restart.
     pub(super) fn ask_for_snapshot(&self, out: &mut RaftOutbox<C, S>) {
-        let every = self.params.snapshot_entries;
-        if every == 0 || self.last_applied.since(self.snapshot_index()) < every {
+        let interval = self.params.snapshot_entries;
+        if interval == 0 || self.last_applied.since(self.snapshot_index()) < interval {
             return;
         }
         let sending = |peer: &super::Peer| peer.is_responsive() && matches!(peer.progress, Progress::Snapshot { .. });
@@ -30,7 +30,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// The state machine's state after `index`: the log can be cut.
+    /// Stores the host's snapshot of the state after `index`, and compacts the log.
     pub(super) fn on_snapshot_taken(&mut self, index: Index, state: S, bytes: u64, out: &mut RaftOutbox<C, S>) {
         let term = self.storage.log.term_at(index).filter(|_| index <= self.last_applied);
         let Some(last_included_term) = term.filter(|_| index > self.snapshot_index()) else { return };
@@ -52,8 +52,7 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// Keeps the log for a peer that has installed the snapshot up to `index`, if many entries were appended meanwhile.
     ///
-    /// Without those entries the peer would need one snapshot after another. A peer that falls twice as far behind is
-    /// served sooner by a snapshot, which bounds the log.
+    /// The peer would otherwise need one snapshot after another. A peer that falls twice as far behind is served sooner by a snapshot, which bounds the log.
     fn retain_entries_after(&mut self, peer_index: usize, index: Index) {
         let backlog = self.storage.log.last_index().since(index);
         let peer = &mut self.leadership.peers[peer_index];
@@ -63,11 +62,11 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Sends the piece of the snapshot that a peer lacks next. Until it has been answered, it is also the heartbeat.
-    pub(super) fn send_snapshot(&mut self, place: usize, out: &mut RaftOutbox<C, S>) {
+    /// Sends the next snapshot chunk that a peer lacks. Until it is acknowledged, the chunk also serves as the heartbeat.
+    pub(super) fn send_snapshot(&mut self, peer_index: usize, out: &mut RaftOutbox<C, S>) {
         let snapshot = self.storage.snapshot.as_ref().expect("a log is cut only where a snapshot has what was cut");
         let Snapshot { last_included_index, last_included_term, membership, bytes, .. } = *snapshot;
-        let peer = &mut self.leadership.peers[place];
+        let peer = &mut self.leadership.peers[peer_index];
         let offset = match peer.progress {
             Progress::Snapshot { index, received } if index == last_included_index => received.min(bytes),
             _ => 0,
@@ -98,24 +97,24 @@ impl<C: Value, S: Value> Raft<C, S> {
         round: u64,
         out: &mut RaftOutbox<C, S>,
     ) {
-        let Some(place) = self.leadership.peers.iter().position(|peer| peer.id == from) else { return };
+        let Some(peer_index) = self.leadership.peers.iter().position(|peer| peer.id == from) else { return };
         if self.role != Role::Leader {
             return;
         }
         if installed {
-            self.retain_entries_after(place, index);
-            return self.on_accepted(place, index, round, out);
+            self.retain_entries_after(peer_index, index);
+            return self.on_accepted(peer_index, index, round, out);
         }
-        match &mut self.leadership.peers[place].progress {
-            Progress::Snapshot { index: sent, received: known } if *sent == index && received != *known => {
-                *known = received;
-                self.send_snapshot(place, out);
+        match &mut self.leadership.peers[peer_index].progress {
+            Progress::Snapshot { index: sent, received: acknowledged } if *sent == index && received != *acknowledged => {
+                *acknowledged = received;
+                self.send_snapshot(peer_index, out);
             }
             _ => {}
         }
     }
 
-    /// A piece arrived. With the last one the snapshot takes the place of the log up to its last entry.
+    /// Handles a snapshot chunk. After the last chunk, the snapshot replaces the log up to its last included entry.
     pub(super) fn on_install_snapshot(&mut self, from: ReplicaId, message: Message<C, S>, out: &mut RaftOutbox<C, S>) {
         let Message::InstallSnapshot {
             term,
@@ -151,7 +150,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         out.send(from, reply);
     }
 
-    /// How much of the snapshot has arrived, this piece included if it comes next.
+    /// Records a chunk if it is the next in order, and returns the number of bytes received so far.
     fn receive_chunk(&mut self, index: Index, term: Term, offset: u64, length: u64) -> u64 {
         let arriving = match &mut self.incoming_snapshot {
             Some(arriving) if (arriving.index, arriving.term) == (index, term) => arriving,

@@ -4,19 +4,19 @@ use super::Log;
 use crate::{Entries, Index, Membership, Term};
 use switchyard_base::ids::ReplicaId;
 
-/// The state machine after an entry, with what the log needs to go on from there (paper section 7).
+/// A snapshot of the state machine, with the metadata needed to continue the log after it (Raft paper, section 7).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Snapshot<S> {
-    /// The last entry in it.
+    /// The index of the last entry that the snapshot covers.
     pub last_included_index: Index,
-    /// That entry's term.
+    /// The term of the entry at `last_included_index`.
     pub last_included_term: Term,
-    /// The members as of that entry, and where they were decided.
+    /// The membership as of `last_included_index`, with the index of the entry that set it.
     pub membership: (Index, Membership),
-    /// The state machine.
+    /// The state machine's state.
     pub state: S,
-    /// How many bytes it takes to send it.
+    /// The snapshot's transfer size in bytes.
     pub bytes: u64,
 }
 
@@ -30,11 +30,11 @@ pub struct Snapshot<S> {
 pub struct Storage<C, S> {
     /// The latest term this replica has seen; only grows.
     pub current_term: Term,
-    /// Who got its vote in `current_term`.
+    /// The candidate that this replica voted for in `current_term`.
     pub voted_for: Option<ReplicaId>,
     /// The log.
     pub log: Log<C>,
-    /// What replaces the entries that were cut off the log; its last entry is not before the log's base.
+    /// The snapshot that replaces the compacted entries. Its last index is at least the log's base index.
     pub snapshot: Option<Snapshot<S>>,
 }
 
@@ -44,35 +44,35 @@ impl<C, S> Default for Storage<C, S> {
     }
 }
 
-/// A change of the storage, atomic.
+/// An atomic update of the storage.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Write<C, S> {
-    /// Term and vote.
+    /// Sets the current term and vote.
     Vote {
         /// The latest term.
         current_term: Term,
-        /// The vote in it.
+        /// The candidate voted for in `current_term`.
         voted_for: Option<ReplicaId>,
     },
-    /// Cut the log after `previous`, then append.
+    /// Truncates the log after `previous`, then appends `entries`.
     Append {
-        /// The entry before the first of them.
+        /// The index that precedes the first of `entries`.
         previous: Index,
         /// The entries.
         entries: Entries<C>,
     },
-    /// Keep a snapshot. A log that has its last entry is cut up to `base`, another one is dropped.
+    /// Stores a snapshot. A log that contains the snapshot's last entry is compacted up to `base`; any other log is discarded.
     Snapshot {
         /// The snapshot.
         snapshot: Snapshot<S>,
-        /// Up to where entries can go; at most the snapshot's last.
+        /// The index up to which entries are discarded; at most the snapshot's last index.
         base: Index,
     },
 }
 
 impl<C: Clone, S: Clone> Storage<C, S> {
-    /// Makes a change.
+    /// Applies `write` to the storage.
     pub fn write(&mut self, write: Write<C, S>) {
         match write {
             Write::Vote { current_term, voted_for } => {
@@ -95,12 +95,12 @@ impl<C: Clone, S: Clone> Storage<C, S> {
         }
     }
 
-    /// The members by the latest configuration, and where it stands; `initial` when none is stored.
+    /// Returns the latest stored membership and its log index, or `initial` at index 0 if none is stored.
     pub fn membership(&self, initial: Membership) -> (Index, Membership) {
         self.log.membership().unwrap_or_else(|| self.membership_before_log(initial))
     }
 
-    /// The same as of `index`, which is in the log or the snapshot's last.
+    /// Returns the membership in effect at `index` and the log index that set it. `index` must be in the log or be the snapshot's last index.
     pub fn membership_at(&self, index: Index, initial: Membership) -> (Index, Membership) {
         self.log.membership_at(index).unwrap_or_else(|| self.membership_before_log(initial))
     }

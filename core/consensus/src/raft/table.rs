@@ -7,13 +7,13 @@ use crate::{Abilities, AnyParams, Common, Plan, Settings};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind, Values};
 
-/// The most heartbeats that a lease may last.
+/// The maximum length of a lease, in heartbeat intervals.
 const LEASE_HEARTBEATS_MAX: u64 = 10_000;
 
-/// The default of `transfer_timeout`, which stands for the longest election timeout, in milliseconds.
-const TRANSFER_TIMEOUT: u64 = 300;
+/// The default of `transfer_timeout`, in milliseconds. This value is a sentinel that selects `election_timeout_max`.
+/*>>DEFAULT_TRANSFER_TIMEOUT_MS*/ const TRANSFER_TIMEOUT: u64 = 300;
 
-/// Raft as people choose it.
+/// The entry for Raft in the table of selectable protocols.
 pub const ENTRY: Entry<Plan> = Entry {
     key: "raft",
     name: "Raft",
@@ -24,7 +24,7 @@ pub const ENTRY: Entry<Plan> = Entry {
     build: |values| Box::new(plan(values)),
 };
 
-/// In the order in which [`plan`] reads them.
+/// The definitions of the parameters that [`plan`] reads.
 const PARAMS: &[Param] = &[
     NODES,
     TIMEOUT_MIN,
@@ -70,7 +70,7 @@ fn plan(values: &Values) -> Plan {
     let rules = Rules::of(KeyedValues(PARAMS, values));
     let values = values.by_key(PARAMS);
     let number = |key| values.integer(key) as u64;
-    // Dissertation section 3.10. Links carry defaults, too, so this one keeps the value that it had.
+    // A transfer times out after an election timeout (dissertation section 3.10). Shared URLs encode default values too, so the old default remains as the sentinel for "not set".
     let transfer_timeout = match values.duration("transfer_timeout") {
         unset if unset == Duration::from_millis(TRANSFER_TIMEOUT) => values.duration("election_timeout_max"),
         set => set,
@@ -143,7 +143,7 @@ mod tests {
     use switchyard_base::policy::Value;
 
     #[test]
-    fn the_defaults_of_the_table_are_those_of_the_protocol() {
+    fn table_defaults_match_params_default() {
         let plan = *ControlPolicy::new("raft").expect("it is in the table").build();
         let params = Params::default();
         let params = AnyParams::Raft(params);
@@ -154,7 +154,7 @@ mod tests {
     /// "If leadership transfer does not complete after about an election timeout, the prior leader aborts the transfer"
     /// (dissertation section 3.10).
     #[test]
-    fn a_transfer_is_given_up_after_an_election_timeout_unless_a_time_is_set() {
+    fn transfer_timeout_defaults_to_the_election_timeout() {
         let long =
             ControlPolicy::new("raft").unwrap().with("election_timeout_max", Value::Duration(Duration(2_000_000)));
         let timeout = |policy: &ControlPolicy| match policy.build().params() {

@@ -17,7 +17,7 @@ fn entries(terms: &[u64]) -> Entries<u32> {
     terms.iter().map(|term| entry(*term)).collect()
 }
 
-/// One run an entry, as proposals one by one make it.
+/// Builds a log by appending one entry at a time, as single proposals do.
 fn log(terms: &[u64]) -> Log<u32> {
     let mut log = Log::default();
     terms.iter().for_each(|term| {
@@ -31,7 +31,7 @@ fn terms(log: &Log<u32>) -> Vec<u64> {
 }
 
 #[test]
-fn a_log_is_what_it_says_however_it_came() {
+fn log_contents_do_not_depend_on_how_entries_were_appended() {
     let one_by_one = log(&[1, 1, 2, 2, 5]);
     let mut at_once = Log::default();
     at_once.append(Index(0), entries(&[1, 1, 2, 7, 7, 7]));
@@ -51,56 +51,56 @@ fn a_log_is_what_it_says_however_it_came() {
 }
 
 #[test]
-fn a_log_forgets_its_beginning_and_its_end() {
-    for cut in 0..=6 {
-        let mut whole = Log::default();
-        whole.append(Index(0), entries(&[1, 1, 2]));
-        whole.append(Index(3), entries(&[2, 3, 3]));
-        whole.compact(Index(cut));
-        assert_eq!(whole.base_index(), Index(cut));
-        assert_eq!(whole.last_index(), Index(6));
-        assert_eq!(terms(&whole), [1, 1, 2, 2, 3, 3][cut as usize..]);
-        assert_eq!(whole.last_term(), Term(3));
-        assert_eq!(whole.term_at(Index(cut)), Some(Term([0, 1, 1, 2, 2, 3, 3][cut as usize])));
-        for end in cut..=6 {
-            let mut part = whole.clone();
-            part.truncate(Index(end));
-            assert_eq!(terms(&part), [1, 1, 2, 2, 3, 3][cut as usize..end as usize]);
-            assert_eq!(part.last_term(), Term([0, 1, 1, 2, 2, 3, 3][end as usize]));
-            part.append(Index(end), entries(&[9]));
-            assert_eq!(part.last_term(), Term(9));
-            assert_eq!(part.get(Index(end + 1)).map(|e| e.term), Some(Term(9)));
+fn log_can_be_compacted_and_truncated_at_any_index() {
+    for base in 0..=6 {
+        let mut compacted = Log::default();
+        compacted.append(Index(0), entries(&[1, 1, 2]));
+        compacted.append(Index(3), entries(&[2, 3, 3]));
+        compacted.compact(Index(base));
+        assert_eq!(compacted.base_index(), Index(base));
+        assert_eq!(compacted.last_index(), Index(6));
+        assert_eq!(terms(&compacted), [1, 1, 2, 2, 3, 3][base as usize..]);
+        assert_eq!(compacted.last_term(), Term(3));
+        assert_eq!(compacted.term_at(Index(base)), Some(Term([0, 1, 1, 2, 2, 3, 3][base as usize])));
+        for end in base..=6 {
+            let mut truncated = compacted.clone();
+            truncated.truncate(Index(end));
+            assert_eq!(terms(&truncated), [1, 1, 2, 2, 3, 3][base as usize..end as usize]);
+            assert_eq!(truncated.last_term(), Term([0, 1, 1, 2, 2, 3, 3][end as usize]));
+            truncated.append(Index(end), entries(&[9]));
+            assert_eq!(truncated.last_term(), Term(9));
+            assert_eq!(truncated.get(Index(end + 1)).map(|e| e.term), Some(Term(9)));
         }
     }
 }
 
-/// Single entries are gathered in runs of the log's own: callers see no difference.
+/// The log stores single entries in owned chunks, which callers must not be able to observe.
 #[test]
-fn single_entries_gathered_in_runs_are_found_cut_and_handed_out_like_others() {
-    let wanted: Vec<u64> = (0..400).map(|place| 1 + place / 90).collect();
-    let mut log = log(&wanted);
+fn log_of_single_entries_supports_lookup_truncation_and_compaction() {
+    let expected: Vec<u64> = (0..400).map(|i| 1 + i / 90).collect();
+    let mut log = log(&expected);
     for (first, count) in [(1, 1), (120, 20), (128, 1), (129, 300), (250, 400)] {
         let found: Vec<_> = log.entries(Index(first), count).iter().map(|entry| entry.term.0).collect();
         let last = (first as usize - 1 + count).min(400);
-        assert_eq!(found, wanted[first as usize - 1..last], "{count} from {first}");
+        assert_eq!(found, expected[first as usize - 1..last], "{count} from {first}");
     }
     assert_eq!(log.shared_entries(Index(100), Index(110)).len(), 11);
     log.truncate(Index(300));
     log.append(Index(300), entries(&[9, 9, 9]));
     log.append(Index(303), Entries::one(entry(10)));
     log.compact(Index(200));
-    let mut left = wanted[200..300].to_vec();
-    left.extend([9, 9, 9, 10]);
-    assert_eq!(terms(&log), left);
+    let mut remaining = expected[200..300].to_vec();
+    remaining.extend([9, 9, 9, 10]);
+    assert_eq!(terms(&log), remaining);
     assert_eq!(log.base_index(), Index(200));
     assert_eq!(log.last_index(), Index(304));
     assert_eq!(log.last_term(), Term(10));
     assert_eq!((201..=304).filter_map(|index| log.get(Index(index))).count(), 104);
 }
 
-/// The same batch can be proposed to several leaders: none of them changes the entries of another.
+/// One batch can be proposed to several leaders, and none of them changes the entries of another.
 #[test]
-fn a_batch_is_of_the_term_of_the_leader_that_takes_it() {
+fn batch_gets_the_term_of_the_leader_that_appends_it() {
     let batch: Batch<u32> = (0..3).map(|_| (Stamp::default(), 0)).collect();
     let mut log = Log::default();
     log.append(Index(0), batch.clone().in_term(Term(2)));
@@ -115,30 +115,30 @@ fn a_batch_is_of_the_term_of_the_leader_that_takes_it() {
 }
 
 #[test]
-fn the_members_are_those_of_the_latest_entry_that_is_left() {
-    let one = |count| Membership::of(ReplicaSet::first(count));
-    let change = |count| Entries::one(Entry { term: Term(1), payload: Payload::Membership(one(count)) });
+fn membership_comes_from_the_latest_remaining_entry() {
+    let members = |count| Membership::of(ReplicaSet::first(count));
+    let change = |count| Entries::one(Entry { term: Term(1), payload: Payload::Membership(members(count)) });
     let mut storage: Storage<u32, ()> = Storage::default();
     storage.write(Write::Append { previous: Index(0), entries: entries(&[1]) });
     storage.write(Write::Append { previous: Index(1), entries: change(3) });
     storage.write(Write::Append { previous: Index(2), entries: change(4) });
-    assert_eq!(storage.membership(one(2)), (Index(3), one(4)));
-    assert_eq!(storage.membership_at(Index(1), one(2)), (Index(0), one(2)));
+    assert_eq!(storage.membership(members(2)), (Index(3), members(4)));
+    assert_eq!(storage.membership_at(Index(1), members(2)), (Index(0), members(2)));
     storage.write(Write::Append { previous: Index(2), entries: entries(&[2]) });
-    assert_eq!(storage.membership(one(2)), (Index(2), one(3)));
+    assert_eq!(storage.membership(members(2)), (Index(2), members(3)));
 }
 
-/// Published by etcd's raft: the highest index up to `index` whose term is at most `term`.
+/// Checks the cases published by etcd's raft: the highest index up to `index` whose term is at most `term`.
 #[test]
 fn conflict_by_term() {
-    for (index, term, found) in [(5, 6, 5), (5, 5, 5), (5, 4, 2), (5, 1, 0), (9, 3, 2), (1, 2, 1)] {
-        assert_eq!(log(&[2, 2, 5, 5, 5]).conflict_by_term(Index(index), Term(term)), Index(found), "{index} {term}");
+    for (index, term, expected) in [(5, 6, 5), (5, 5, 5), (5, 4, 2), (5, 1, 0), (9, 3, 2), (1, 2, 1)] {
+        assert_eq!(log(&[2, 2, 5, 5, 5]).conflict_by_term(Index(index), Term(term)), Index(expected), "{index} {term}");
     }
-    let mut cut = log(&[2, 2, 5, 5, 5]);
-    cut.compact(Index(3));
-    assert_eq!(cut.conflict_by_term(Index(5), Term(5)), Index(5));
-    // Before the base nothing is known, so it is the first place that is not.
-    assert_eq!(cut.conflict_by_term(Index(5), Term(4)), Index(2));
+    let mut compacted = log(&[2, 2, 5, 5, 5]);
+    compacted.compact(Index(3));
+    assert_eq!(compacted.conflict_by_term(Index(5), Term(5)), Index(5));
+    // Terms before the base are unknown, so the search stops just before the base.
+    assert_eq!(compacted.conflict_by_term(Index(5), Term(4)), Index(2));
 }
 
 fn server(id: u8, terms: &[u64], setting: SettingRole, params: Params) -> Server {
@@ -148,15 +148,15 @@ fn server(id: u8, terms: &[u64], setting: SettingRole, params: Params) -> Server
     Raft::in_setting(boot, Setting { role: setting, commit_index: Index(0) }, &mut Outbox::default())
 }
 
-/// The first message in the outbox, which is emptied.
-fn sent(out: &mut Outbox<Server>) -> Option<Message<u32, ()>> {
+/// Empties the outbox and returns its first message.
+/*>>take_first_message*/ fn sent(out: &mut Outbox<Server>) -> Option<Message<u32, ()>> {
     out.drain().find_map(|effect| if let Effect::Send { message, .. } = effect { Some(message) } else { None })
 }
 
-/// The appends and refusals between a leader with `leader_log` and a follower, until they agree: `(prev, hint)` each.
+/// Replicates from a leader to a follower until their logs agree. Returns the `prev_log_index` and the rejection hint of each append.
 fn probes(leader_log: &[u64], follower_log: &[u64], params: Params) -> Vec<(u64, Option<(u64, u64)>)> {
-    let leads = SettingRole::Leader { matched: Vec::new(), next: Vec::new() };
-    let mut leader = server(0, leader_log, leads, params);
+    let leader_role = SettingRole::Leader { matched: Vec::new(), next: Vec::new() };
+    let mut leader = server(0, leader_log, leader_role, params);
     let mut follower = server(1, follower_log, SettingRole::Follower { leader: None }, params);
     let mut out = Outbox::default();
     let mut probes = Vec::new();
@@ -176,9 +176,9 @@ fn probes(leader_log: &[u64], follower_log: &[u64], params: Params) -> Vec<(u64,
     probes
 }
 
-/// The two cases that etcd's raft publishes, and the same without: one probe a term against one an entry.
+/// Checks the two cases that etcd's raft publishes, which take one probe per term. Without fast backtracking it takes one probe per entry.
 #[test]
-fn a_refusal_takes_the_leader_back_a_term_at_a_time() {
+fn fast_backtracking_skips_a_term_at_a_time() {
     let fast = Params { fast_backtracking: true, ..Params::paper() };
     let follower = [1, 2, 2, 3, 3, 3, 3, 3, 3, 3, 3];
     assert_eq!(probes(&[1, 2, 2, 4, 4, 4, 4], &follower, fast), [(7, Some((7, 3))), (3, None)]);
@@ -187,15 +187,15 @@ fn a_refusal_takes_the_leader_back_a_term_at_a_time() {
     assert_eq!(probes(&[1, 2, 2, 4, 4, 4, 4], &follower, Params::paper()), slow);
 }
 
-/// What a leader and its follower come to over three proposals, and all that they send and answer meanwhile.
+/// Replicates three proposals. Returns the leader, the follower, a transcript of all messages and responses, and the number of other effects.
 fn replicated(mut out: Outbox<Server>) -> (Server, Server, Vec<String>, usize) {
-    let leads = SettingRole::Leader { matched: vec![(ReplicaId(1), Index(2))], next: Vec::new() };
+    let leader_role = SettingRole::Leader { matched: vec![(ReplicaId(1), Index(2))], next: Vec::new() };
     let mut servers = [
-        server(0, &[9, 9], leads, Params::default()),
+        server(0, &[9, 9], leader_role, Params::default()),
         server(1, &[9, 9], SettingRole::Follower { leader: None }, Params::default()),
     ];
-    let mut told = Vec::new();
-    let mut others = 0;
+    let mut transcript = Vec::new();
+    let mut other_effects = 0;
     for number in 0..3 {
         let proposal = Proposal { id: RequestId(number), stamp: Stamp::default(), command: 7 };
         servers[0].on_request(Request::Propose(proposal), &mut out);
@@ -205,25 +205,25 @@ fn replicated(mut out: Outbox<Server>) -> (Server, Server, Vec<String>, usize) {
             for effect in effects {
                 match effect {
                     Effect::Send { to, message } => {
-                        told.push(format!("{from} to {to}: {message:?}"));
+                        transcript.push(format!("{from} to {to}: {message:?}"));
                         servers[to.index()].on_message(ReplicaId(from), message, &mut out);
                     }
-                    Effect::Respond(response) => told.push(format!("{response:?}")),
-                    _ => others += 1,
+                    Effect::Respond(response) => transcript.push(format!("{response:?}")),
+                    _ => other_effects += 1,
                 }
             }
             from = 1 - from;
         }
     }
     let [leader, follower] = servers;
-    (leader, follower, told, others)
+    (leader, follower, transcript, other_effects)
 }
 
 #[test]
-fn an_outbox_of_messages_leaves_out_the_rest_and_changes_nothing() {
-    let (leader, follower, told, others) = replicated(Outbox::default());
+fn messages_only_outbox_drops_other_effects_without_changing_behaviour() {
+    let (leader, follower, transcript, other_effects) = replicated(Outbox::default());
     assert_eq!(leader.commit_index(), Index(5));
-    assert_eq!(told.len(), 9);
-    assert!(others > 9, "writes, timers, notes and applied entries: {others}");
-    assert_eq!(replicated(Outbox::of_messages()), (leader, follower, told, 0));
+    assert_eq!(transcript.len(), 9);
+    assert!(other_effects > 9, "writes, timers, notes and applied entries: {other_effects}");
+    assert_eq!(replicated(Outbox::of_messages()), (leader, follower, transcript, 0));
 }

@@ -1,7 +1,6 @@
-//! Leadership handed over on purpose (dissertation section 3.10).
+//! Leadership transfer (Ongaro's dissertation, section 3.10).
 //!
-//! The leader takes no more proposals, brings the target up to date, and tells it to campaign at once; the target's
-//! request for votes is heard even by who still hears the leader.
+//! The leader stops accepting proposals, brings the target up to date, and asks it to campaign at once. Voters consider the target's request even if they still hear from the leader.
 
 use super::{Campaign, Message, Raft, RaftOutbox, Timer, TransferStep, Why};
 use crate::{Refusal, RequestId, Response, Role, Term, Value};
@@ -19,8 +18,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         if self.role != Role::Leader {
             return out.respond(Response::NotLeader { id, leader: self.leader });
         }
-        let place = self.leadership.peers.iter().position(|peer| peer.id == to);
-        let Some(place) = place.filter(|_| self.membership.voters.contains(to)) else {
+        let peer_index = self.leadership.peers.iter().position(|peer| peer.id == to);
+        let Some(peer_index) = peer_index.filter(|_| self.membership.voters.contains(to)) else {
             out.note(Why::Transfer { to, step: TransferStep::Refused });
             return out.respond(Response::Refused { id, reason: Refusal::NotAVoter });
         };
@@ -31,13 +30,13 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.leadership.transfer = Some(Transfer { to, sent_timeout_now: false });
         out.set_timer(Timer::Transfer, self.params.transfer_timeout, self.params.transfer_timeout);
         out.note(Why::Transfer { to, step: TransferStep::CatchingUp });
-        self.advance_transfer(place, out);
-        self.send_entries(place, out);
+        self.advance_transfer(peer_index, out);
+        self.send_entries(peer_index, out);
     }
 
-    /// Tells the target to campaign once it has the whole log.
-    pub(super) fn advance_transfer(&mut self, place: usize, out: &mut RaftOutbox<C, S>) {
-        let peer = &self.leadership.peers[place];
+    /// Sends `TimeoutNow` to the transfer's target once it has the whole log.
+    pub(super) fn advance_transfer(&mut self, peer_index: usize, out: &mut RaftOutbox<C, S>) {
+        let peer = &self.leadership.peers[peer_index];
         let Some(transfer) = &mut self.leadership.transfer else { return };
         if transfer.to != peer.id || transfer.sent_timeout_now || peer.match_index < self.storage.log.last_index() {
             return;
@@ -54,10 +53,10 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// The leader wants this replica to lead.
+    /// Handles `TimeoutNow` by starting an election at once, as the leader requests.
     pub(super) fn on_timeout_now(&mut self, from: ReplicaId, term: Term, out: &mut RaftOutbox<C, S>) {
-        let campaigns = matches!(self.role, Role::Candidate | Role::Leader);
-        if campaigns || !self.may_campaign() {
+        let is_candidate_or_leader = matches!(self.role, Role::Candidate | Role::Leader);
+        if is_candidate_or_leader || !self.may_campaign() {
             return out.note(Why::Ignored { from: Some(from), term, timer: None });
         }
         out.note(Why::Transfer { to: self.id, step: TransferStep::TimeoutNowTaken });

@@ -9,11 +9,11 @@ impl<C: Value, S: Value> Raft<C, S> {
         let log = &self.storage.log;
         let first_index = log.base_index().next();
         let last_index = log.last_index();
-        let shown = last_index.0.saturating_sub(LOG_SHOWN as u64).max(log.base_index().0);
-        let log_terms: Vec<Term> = (shown + 1..=last_index.0).filter_map(|index| log.term_at(Index(index))).collect();
-        let campaigns = matches!(self.role, Role::PreCandidate | Role::Candidate);
+        let shown_after = last_index.0.saturating_sub(LOG_SHOWN as u64).max(log.base_index().0);
+        let log_terms: Vec<Term> = (shown_after + 1..=last_index.0).filter_map(|index| log.term_at(Index(index))).collect();
+        let is_campaigning = matches!(self.role, Role::PreCandidate | Role::Candidate);
         let voters = self.membership.voters.union(self.membership.outgoing);
-        let leads = self.role == Role::Leader;
+        let is_leader = self.role == Role::Leader;
         let snapshot = self.storage.snapshot.as_ref();
         let votes = Votes {
             granted: self.votes_granted,
@@ -26,7 +26,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             current_term: self.storage.current_term,
             voted_for: self.storage.voted_for,
             leader: self.leader,
-            votes: if campaigns { votes } else { Votes::default() },
+            votes: if is_campaigning { votes } else { Votes::default() },
             first_index,
             last_index,
             log_terms,
@@ -35,14 +35,14 @@ impl<C: Value, S: Value> Raft<C, S> {
             last_applied: self.last_applied,
             membership: self.membership,
             membership_index: self.membership_index,
-            peers: if leads {
+            peers: if is_leader {
                 self.leadership.peers.iter().map(|peer| self.peer_view(peer)).collect()
             } else {
                 Vec::new()
             },
-            transfer: self.leadership.transfer.filter(|_| leads).map(|transfer| transfer.to),
+            transfer: self.leadership.transfer.filter(|_| is_leader).map(|transfer| transfer.to),
             lease: self.holds_lease(),
-            reads_pending: (self.waiting_reads.len() + if leads { self.leadership.reads.len() } else { 0 }) as u32,
+            reads_pending: (self.waiting_reads.len() + if is_leader { self.leadership.reads.len() } else { 0 }) as u32,
             snapshot_received: self.incoming_snapshot.map(|arriving| arriving.received),
         }
     }

@@ -1,17 +1,17 @@
-//! The reason of every decision, as plain data.
+//! The reason for each decision of a Raft replica, as plain data.
 
 use super::{Campaign, Timer};
 use crate::{Index, Membership, Milestone, Reason, Refusal, Role, Term};
 use serde::Serialize;
 use switchyard_base::ids::ReplicaId;
 
-/// The last entry of a log, as votes compare it: the later term wins, then the longer log.
+/// The position of a log's last entry, ordered as elections compare logs: the later term wins, then the longer log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct LastEntry {
-    /// Its term.
+    /// The entry's term.
     pub term: Term,
-    /// Its place.
+    /// The entry's index.
     pub index: Index,
 }
 
@@ -20,11 +20,11 @@ pub struct LastEntry {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum VoteRule {
-    /// Granted: no other candidate has the vote, and the candidate's log is as up to date.
+    /// Granted: no other candidate has the vote, and the candidate's log is at least as up to date as the voter's.
     FirstCome,
     /// Granted: this candidate has the vote already.
     SameCandidate,
-    /// Granted: it could win (a pre-vote).
+    /// Granted: the candidate of a pre-vote could win the election.
     CouldWin,
     /// Refused: the candidate's term is over.
     StaleTerm,
@@ -36,26 +36,26 @@ pub enum VoteRule {
     LeaderAlive,
 }
 
-/// Why a replica follows.
+/// The reason why a replica became a follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum FollowReason {
-    /// It has just started.
+    /// The replica has just started.
     Started,
     /// Another replica is in a later term.
     HigherTerm,
     /// Another replica was elected in this term.
     LeaderFound,
-    /// A quorum would not vote for it (pre-vote).
+    /// The replica lost a pre-vote.
     PreVoteLost,
-    /// It led, and heard from no quorum.
+    /// The replica was the leader and heard from no quorum.
     QuorumSilent,
-    /// It led, and the configuration that is committed now leaves it out.
+    /// The replica was the leader, and is no voter in the newly committed configuration.
     Removed,
 }
 
-/// Why an append was refused.
+/// The reason why an append was rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
@@ -64,37 +64,37 @@ pub enum AppendRule {
     StaleTerm,
     /// The log ends before the entry that the append follows.
     LogTooShort,
-    /// That entry is of another term.
+    /// The entry that the append follows has a different term in the follower's log.
     TermDiffers,
 }
 
-/// What a transfer of leadership has come to.
+/// A stage of a leadership transfer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum TransferStep {
-    /// New proposals wait until the target has the whole log.
+    /// The target is being sent the rest of the log. New proposals are refused meanwhile.
     CatchingUp,
-    /// The target has it and was told to campaign.
+    /// The target has the whole log and was asked to campaign.
     TimeoutNowSent,
     /// The target campaigns.
     TimeoutNowTaken,
-    /// It took too long: the leader goes on.
+    /// The transfer took too long, so the leader resumes normal operation.
     TimedOut,
     /// The target cannot lead.
     Refused,
 }
 
-/// How a read was confirmed.
+/// The method by which a read was confirmed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum ReadRule {
-    /// A quorum answered a round of heartbeats sent after the read was asked.
+    /// A quorum answered a round of heartbeats sent after the read arrived.
     QuorumAnswered,
     /// The leader holds a lease.
     Lease,
-    /// Nothing was asked: it may be stale.
+    /// No other replica was asked, so the result may be stale.
     Local,
 }
 
@@ -104,79 +104,79 @@ pub enum ReadRule {
 #[serde(tag = "why", rename_all = "snake_case")]
 #[allow(missing_docs)]
 pub enum Why {
-    /// It follows from here on.
+    /// The replica became a follower.
     BecameFollower { term: Term, leader: Option<ReplicaId>, reason: FollowReason },
-    /// It asks whether it could win `term`.
+    /// The replica started a pre-vote for `term`.
     BecamePreCandidate { term: Term },
-    /// It campaigns.
+    /// The replica started an election.
     BecameCandidate { term: Term, campaign: Campaign },
-    /// It leads: so many voters of so many granted it.
+    /// The replica became the leader with the votes of `granted` out of `voters` replicas.
     BecameLeader { term: Term, granted: u8, voters: u8 },
-    /// It is due to campaign, but has no vote itself.
+    /// The replica's election timer expired, but the replica is not a voter.
     CannotCampaign { term: Term },
-    /// It answered a request for a vote.
+    /// The replica answered a vote request.
     Voted {
         candidate: ReplicaId,
         term: Term,
         campaign: Campaign,
         granted: bool,
         rule: VoteRule,
-        /// Its own term before the request.
+        /// The voter's term before the request.
         own_term: Term,
         voted_for: Option<ReplicaId>,
         candidate_last: LastEntry,
         own_last: LastEntry,
     },
-    /// It was answered.
+    /// The replica received a reply to its vote request.
     VoteCounted { from: ReplicaId, granted: bool, pre_vote: bool, votes: u8, needed: u8 },
-    /// It stored entries of the leader, after cutting its log after `cut_after` when that is not `None`.
+    /// The follower stored the leader's entries, first truncating its log after `cut_after` if that is set.
     AppendAccepted { leader: ReplicaId, prev_log_index: Index, match_index: Index, cut_after: Option<Index> },
-    /// It refused them.
+    /// The follower rejected the leader's entries.
     AppendRejected {
         leader: ReplicaId,
         rule: AppendRule,
         term: Term,
         prev_log_index: Index,
         prev_log_term: Term,
-        /// What it has there itself.
+        /// The term of the follower's own entry at `prev_log_index`.
         own_term: Option<Term>,
         hint: Option<(Index, Term)>,
     },
-    /// The leader goes back in the log of a follower.
+    /// The leader moved a follower's `next_index` back.
     SteppedBack { peer: ReplicaId, from: Index, to: Index },
-    /// The leader counted: a quorum has everything up to here.
+    /// The leader advanced its commit index, because a quorum has all entries up to `to`.
     CommitAdvanced { from: Index, to: Index, term: Term },
     /// A quorum has everything up to `quorum_index`, but that entry is of an earlier term (section 5.4.2).
     CommitHeldBack { quorum_index: Index, entry_term: Term, term: Term },
     /// A follower learned how far the leader has committed.
     CommitLearned { from: Index, to: Index, leader_commit: Index },
-    /// Its log was cut up to `base`: the rest is in its snapshot.
+    /// The replica discarded its log up to `base`, which its snapshot covers.
     LogCompacted { last_included_index: Index, base: Index },
-    /// A follower needs what is no longer in the log.
+    /// The leader sent a snapshot chunk, because a follower needs compacted entries.
     SnapshotSent { peer: ReplicaId, last_included_index: Index, offset: u64, length: u64 },
-    /// A snapshot took the place of the log up to `last_included_index`; so many entries after it could stay.
+    /// A snapshot replaced the log up to `last_included_index`; `kept` later entries were retained.
     SnapshotInstalled { last_included_index: Index, last_included_term: Term, kept: u64 },
-    /// A snapshot was not needed: all that is in it is committed here.
+    /// A snapshot was ignored, because the replica has already committed everything that it covers.
     SnapshotIgnored { last_included_index: Index, commit_index: Index },
     /// A read may be answered.
     ReadConfirmed { index: Index, rule: ReadRule, round: u64 },
     /// A read waits until the leader has committed an entry of its own term.
     ReadWaits { commit_index: Index, term: Term },
-    /// A transfer went on.
+    /// A leadership transfer reached a new stage.
     Transfer { to: ReplicaId, step: TransferStep },
-    /// The members are others from this entry on, committed or not.
+    /// The membership entry at `index` took effect, whether or not it is committed.
     MembershipTaken { index: Index, membership: Membership },
-    /// The entry that changed the members was cut off the log: those before count again.
+    /// A membership entry was truncated from the log, so the previous membership applies again.
     MembershipReverted { index: Index, membership: Membership },
-    /// The members are settled.
+    /// A membership entry was committed.
     MembershipCommitted { index: Index, membership: Membership },
     /// A request was refused.
     RequestRefused { reason: Refusal },
-    /// So many voters of so many were heard of since the last check.
+    /// The leader has heard from `heard` out of `voters` replicas since the last quorum check.
     QuorumChecked { heard: u8, voters: u8, holds: bool },
     /// A lease ended before it was renewed.
     LeaseEnded { round: u64 },
-    /// A message or a timer was for another time.
+    /// A message or timer was ignored because it is outdated.
     Ignored { from: Option<ReplicaId>, term: Term, timer: Option<Timer> },
 }
 
@@ -184,7 +184,7 @@ impl Reason for Why {
     fn milestone(&self) -> Milestone {
         match *self {
             Self::BecameFollower { term, .. } => Milestone::Became(Role::Follower, term),
-            // It asks about the next term, and stays in its own.
+            // A pre-candidate asks about the next term but stays in its current one.
             Self::BecamePreCandidate { term } => Milestone::Became(Role::PreCandidate, Term(term.0.saturating_sub(1))),
             Self::BecameCandidate { term, .. } => Milestone::Became(Role::Candidate, term),
             Self::BecameLeader { term, .. } => Milestone::Became(Role::Leader, term),
@@ -213,7 +213,7 @@ impl Reason for Why {
         )
     }
 
-    /// A heartbeat that a follower agrees with is told by its message and the answer.
+    /// Returns `false` for an accepted heartbeat, which the message and its reply already show in the trace.
     fn is_news(&self) -> bool {
         !matches!(self, Self::AppendAccepted { prev_log_index, match_index, cut_after: None, .. }
             if prev_log_index == match_index)

@@ -3,7 +3,7 @@
 use crate::profile::kinds;
 use crate::{Alarm, Entries, Index, Named, Suffix};
 
-/// A log, or its end, and how much of it is committed.
+/// A log or a suffix of one, with its commit number.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct State<C, S> {
@@ -32,11 +32,11 @@ pub enum Message<C, S> {
     StartView { view: u64, state: State<C, S> },
     /// Asks for the operations after `op`.
     GetState { view: u64, op: Index },
-    /// Its answer.
+    /// The reply to `GetState`.
     NewState { view: u64, state: State<C, S> },
     /// The sender has restarted; `view` is the one on its disk.
     Recovery { view: u64, nonce: u64 },
-    /// Its answer, with the log if it comes from the primary.
+    /// The reply to `Recovery`, with the log if it comes from the primary.
     RecoveryResponse { view: u64, nonce: u64, state: Option<State<C, S>> },
 }
 
@@ -56,11 +56,11 @@ kinds! {
 /// A timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// View 0 begins, without a view change.
+    /// The start of view 0, which needs no view change.
     Start,
-    /// The primary was not heard, or a view change made no progress.
+    /// The timeout for hearing from the primary, or for a view change to make progress.
     Failure,
-    /// The primary makes itself heard; a view change or a recovery repeats its request.
+    /// The interval at which the primary sends heartbeats, and a view change or a recovery repeats its request.
     Heartbeat,
 }
 

@@ -1,4 +1,4 @@
-//! Normal operation (section 4.1) and state transfer (section 5.2).
+//! Normal operation and state transfer ("Viewstamped Replication Revisited", sections 4.1 and 5.2).
 
 use super::{Message, State, Timer, Vr, Why};
 use crate::serve::{CommitWaiters, Serve};
@@ -18,10 +18,10 @@ impl<C: Value, S: Value> Serve for Vr<C, S> {
         }
     }
 
-    /// Skips to the next view in which it is this replica's turn.
+    /// Starts a change to the next view in which this replica is the primary.
     fn campaign(&mut self, out: &mut Outbox<Self>) {
-        let own = (self.numbers.view + 1..).find(|view| self.primary_of(*view) == self.group.id);
-        if let Some(view) = own.filter(|_| self.mode != super::Mode::Recovering) {
+        let next_turn = (self.numbers.view + 1..).find(|view| self.primary_of(*view) == self.group.id);
+        if let Some(view) = next_turn.filter(|_| self.mode != super::Mode::Recovering) {
             self.change_view(view, out);
         }
     }
@@ -46,7 +46,7 @@ impl<C: Value, S: Value> Vr<C, S> {
         self.log.append(entries);
     }
 
-    /// The primary of `view` was heard. True if this replica is its backup already.
+    /// Handles any message from the primary of `view`. Returns whether this replica is already a backup in that view.
     fn on_primary_message(&mut self, primary: ReplicaId, view: u64, out: &mut Outbox<Self>) -> bool {
         if view < self.numbers.view {
             return false;
@@ -117,7 +117,7 @@ impl<C: Value, S: Value> Vr<C, S> {
         self.waiting.advance(self.log.commit(), out);
     }
 
-    /// A backup that lacks an open operation gets the last one again, and asks for any before it.
+    /// Sends heartbeats. A backup that lacks an uncommitted operation is sent the last operation again, and then asks for any earlier ones.
     pub(super) fn on_heartbeat(&self, out: &mut Outbox<Self>) {
         let view = self.numbers.view;
         let last = self.log.last();
@@ -152,7 +152,7 @@ impl<C: Value, S: Value> Vr<C, S> {
         }
     }
 
-    /// Takes the primary's log, and acknowledges what is open in it.
+    /// Adopts the primary's log, and acknowledges its uncommitted operations.
     pub(super) fn adopt_state(&mut self, state: State<C, S>, out: &mut Outbox<Self>) {
         let edit = self.log.replace(state.log, out);
         self.persist_log(edit, out);

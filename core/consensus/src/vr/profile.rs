@@ -1,4 +1,4 @@
-//! The profile of Viewstamped Replication: its terminology, the reasons of its decisions, and its mistakes.
+//! The profile of Viewstamped Replication: its terminology, the reasons for its decisions, and the deliberate bugs (mistakes) that can be enabled.
 
 use super::term;
 use crate::Milestone::{Became, Committed, Other, Voted};
@@ -6,7 +6,7 @@ use crate::profile::{mistakes, reasons};
 use crate::{Index, Invariant, Numbering, Profile, ReplicaSet, Role};
 use switchyard_base::ids::ReplicaId;
 
-/// Viewstamped Replication for readers.
+/// The human-readable description of Viewstamped Replication.
 pub const PROFILE: Profile = Profile {
     numbering: Numbering::FromZero,
     rosetta: [

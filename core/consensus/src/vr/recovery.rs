@@ -1,4 +1,4 @@
-//! Starting, and recovery after a crash (section 4.3).
+//! Start-up and crash recovery ("Viewstamped Replication Revisited", section 4.3).
 
 use super::{Message, Mistake, Mode, State, Timer, Vr, Why};
 use crate::{Index, Outbox, ReplicaSet, Value};
@@ -6,7 +6,7 @@ use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
 
 impl<C: Value, S: Value> Vr<C, S> {
-    /// Goes on from what was on disk.
+    /// Resumes operation from the durable state after a start or restart.
     pub(super) fn resume(&mut self, out: &mut Outbox<Self>) {
         self.numbers.starts += 1;
         out.persist((self.numbers, None));
@@ -18,7 +18,7 @@ impl<C: Value, S: Value> Vr<C, S> {
             self.mode = Mode::Recovering;
             self.ask_for_recovery(out);
         } else if self.is_primary() {
-            // A primary has forgotten what it had gathered for its view.
+            // A restarted primary has lost the replies that it had collected for its view.
             self.change_view(view + 1, out);
         } else if self.numbers.last_normal_view < view {
             self.change_view(view, out);
@@ -34,7 +34,7 @@ impl<C: Value, S: Value> Vr<C, S> {
 
     pub(super) fn on_recovery(&mut self, from: ReplicaId, view: u64, nonce: u64, out: &mut Outbox<Self>) {
         if view > self.numbers.view {
-            // The sender has left this view for good, and can only recover into its own or a later one.
+            // The sender has permanently left this replica's view, and can only recover into `view` or a later one.
             self.change_view(view, out);
         } else if self.mode == Mode::Normal {
             let state = self.is_primary().then(|| self.state_after(Index::ZERO));
@@ -60,9 +60,9 @@ impl<C: Value, S: Value> Vr<C, S> {
         if let Some(state) = state {
             self.responses.offer(view, state);
         }
-        // The answers have to meet every majority that this replica may have been part of: f + 1 of 2f + 1.
-        let enough = !self.group.is_majority(self.group.all.difference(quorum)) && latest >= self.numbers.view;
-        if let Some((view, state)) = self.responses.best_log.take_if(|(view, _)| enough && *view == latest) {
+        // The responders must intersect every majority that this replica may have been part of: f + 1 of 2f + 1.
+        let has_quorum = !self.group.is_majority(self.group.all.difference(quorum)) && latest >= self.numbers.view;
+        if let Some((view, state)) = self.responses.best_log.take_if(|(view, _)| has_quorum && *view == latest) {
             out.note(Why::Recovered { quorum });
             self.on_start_view(view, state, out);
         }

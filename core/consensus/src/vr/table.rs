@@ -7,7 +7,7 @@ use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Entry, Measure, Param, Values};
 
-/// Viewstamped Replication as people choose it.
+/// The entry for Viewstamped Replication in the table of selectable protocols.
 pub const ENTRY: Entry<Plan> = Entry {
     key: "vr",
     name: "Viewstamped Replication",
@@ -18,7 +18,7 @@ pub const ENTRY: Entry<Plan> = Entry {
     build: |values| {
         let values = KeyedValues(PARAMS, values);
         let disk = values.get("disk", Values::flag);
-        values.plan(AnyParams::Vr(Params { common: Common::of(values), disk, mistake: Mistake::of(values) }))
+        values.plan(AnyParams::Vr(Params { common: Common::of(values), disk, mistake: Mistake::from_values(values) }))
     },
 };
 
@@ -35,14 +35,14 @@ const PARAMS: &[Param] = &[
     Mistake::PARAM,
 ];
 
-/// How Viewstamped Replication is set up.
+/// The parameters of Viewstamped Replication.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Params {
     /// Timers, compaction and reads.
     pub common: Common,
-    /// True if operations are durable before they are acknowledged.
+    /// Whether operations are made durable before they are acknowledged.
     pub disk: bool,
-    /// The rule that is broken.
+    /// The deliberate bug to enable, if any.
     pub mistake: Option<Mistake>,
 }
 

@@ -1,20 +1,20 @@
-//! View changes (section 4.2).
+//! View changes ("Viewstamped Replication Revisited", section 4.2).
 
 use super::{Message, Mistake, Mode, State, Timer, Vr, Why, term};
 use crate::group::Acks;
 use crate::{Index, Outbox, ReplicaSet, Value};
 use switchyard_base::ids::ReplicaId;
 
-/// What a view change or a recovery has received.
+/// The messages collected during a view change or a recovery.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Responses<C, S> {
-    /// The other replicas that sent StartViewChange.
+    /// The other replicas that sent `StartViewChange`.
     pub start_change_senders: ReplicaSet,
-    /// The replicas that sent DoViewChange or RecoveryResponse.
+    /// The replicas that sent `DoViewChange` or `RecoveryResponse`.
     pub answered: ReplicaSet,
-    /// The highest view in a RecoveryResponse.
+    /// The highest view in a `RecoveryResponse`.
     pub highest_view: u64,
-    /// The best log with its view, and the highest commit number of all.
+    /// The most up-to-date log received, with its view and the highest commit number of any response.
     pub best_log: Option<(u64, State<C, S>)>,
 }
 
@@ -25,7 +25,7 @@ impl<C, S> Default for Responses<C, S> {
 }
 
 impl<C, S> Responses<C, S> {
-    /// The log of the later view is the better one, and within a view the longer.
+    /// Keeps the log of `state` if it is the best so far: the later view wins, then the longer log.
     pub fn offer(&mut self, view: u64, state: State<C, S>) {
         match &mut self.best_log {
             None => self.best_log = Some((view, state)),
@@ -41,7 +41,7 @@ impl<C, S> Responses<C, S> {
 }
 
 impl<C: Value, S: Value> Vr<C, S> {
-    /// From here on nothing of a view before `view` is prepared, even after a crash.
+    /// Moves to `view`, so that no operation of an earlier view is prepared any more, even after a crash.
     pub(super) fn advance_view(&mut self, view: u64, out: &mut Outbox<Self>) {
         self.mode = Mode::ViewChange;
         self.waiting.abandon(out);
@@ -71,7 +71,7 @@ impl<C: Value, S: Value> Vr<C, S> {
         self.send_log(out);
     }
 
-    /// Joins the change to a later view. True if `view` is the one that it is changing to.
+    /// Joins the change to `view` if that is a later view. Returns whether the replica is now changing to `view`.
     fn join_change(&mut self, view: u64, out: &mut Outbox<Self>) -> bool {
         if view > self.numbers.view {
             self.change_view(view, out);
@@ -119,8 +119,8 @@ impl<C: Value, S: Value> Vr<C, S> {
         self.responses.offer(if by_length { 0 } else { last_normal_view }, state);
         self.responses.answered = self.responses.answered.with(from);
         let quorum = self.responses.answered;
-        let enough = quorum.contains(self.group.id) && self.group.is_majority(quorum);
-        if let Some((_, best)) = self.responses.best_log.take_if(|_| enough) {
+        let has_quorum = quorum.contains(self.group.id) && self.group.is_majority(quorum);
+        if let Some((_, best)) = self.responses.best_log.take_if(|_| has_quorum) {
             self.install_view(view, best, out);
             let state = self.state_after(Index::ZERO);
             out.send_all(self.group.others(), || Message::StartView { view, state: state.clone() });
@@ -144,7 +144,7 @@ impl<C: Value, S: Value> Vr<C, S> {
         self.adopt_state(state, out);
     }
 
-    /// Takes up its part in a view whose log it has. A primary chose that log among those of `quorum`.
+    /// Starts acting as primary or backup in a view whose log is installed. For a primary, `quorum` holds the replicas among whose logs it chose.
     pub(super) fn begin_view(&mut self, quorum: ReplicaSet, out: &mut Outbox<Self>) {
         let view = self.numbers.view;
         if !self.is_primary() {

@@ -1,4 +1,4 @@
-//! Broadcast: Propose, Ack, Commit (DSN paper, phase 3), and the heartbeats by which each side notices the other's loss.
+//! Zab's broadcast phase, with `Propose`, `Ack` and `Commit` (phase 3 of the Zab paper, DSN 2011), and the heartbeats by which leader and followers detect each other's failure.
 
 use super::{Message, Mistake, Phase, Timer, Why, Write, Zab, Zxid};
 use crate::serve::{CommitWaiters, Serve};
@@ -33,7 +33,7 @@ impl<C: Value, S: Value> Serve for Zab<C, S> {
 }
 
 impl<C: Value, S: Value> Zab<C, S> {
-    /// The place of a transaction of the current epoch; 0 if the history lacks it.
+    /// Returns the log index of a transaction of the current epoch, or 0 if the history lacks it.
     pub(super) fn index_of(&self, zxid: Zxid) -> Index {
         let behind = self.last_zxid.plus(zxid.epoch, 0).counter.checked_sub(zxid.counter);
         behind.map_or(Index::ZERO, |behind| Index(self.history.last().0.saturating_sub(behind)))
@@ -48,8 +48,8 @@ impl<C: Value, S: Value> Zab<C, S> {
     }
 
     pub(super) fn on_propose(&mut self, from: ReplicaId, zxid: Zxid, entries: Entries<C>, out: &mut Outbox<Self>) {
-        let is_bound = self.leader == Some(from) && zxid.epoch == self.accepted_epoch && self.phase > Phase::Discovery;
-        if zxid.epoch != self.current_epoch || !(is_bound || self.params.mistake == Some(Mistake::TwoEpochs)) {
+        let follows_sender = self.leader == Some(from) && zxid.epoch == self.accepted_epoch && self.phase > Phase::Discovery;
+        if zxid.epoch != self.current_epoch || !(follows_sender || self.params.mistake == Some(Mistake::TwoEpochs)) {
             return;
         }
         let next = self.last_zxid.plus(zxid.epoch, 1);
@@ -59,7 +59,7 @@ impl<C: Value, S: Value> Zab<C, S> {
             if self.phase == Phase::Broadcast {
                 self.params.common.set_timeout(Timer::Failure, out);
             }
-        } else if zxid > next && is_bound {
+        } else if zxid > next && follows_sender {
             self.reconnect(from, out);
         }
     }

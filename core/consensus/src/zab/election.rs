@@ -1,7 +1,6 @@
 //! Fast leader election. It only picks a prospective leader: safety rests on the phases after it.
 //!
-//! ZooKeeper's connections break in both directions at once. Here a replica may be able to send while it hears nothing, so
-//! two rules are added: a candidate that did not answer is passed over, and new rounds cannot keep a vote from settling.
+//! ZooKeeper's connections break in both directions at once. Here a replica may be able to send while it hears nothing, so two rules are added: a candidate that did not answer is passed over, and new rounds cannot keep a vote from settling (becoming final).
 
 use super::{Followers, Message, Mistake, Phase, Timer, Vote, Why, Zab};
 use crate::{Outbox, ReplicaSet, Term, Value};
@@ -14,6 +13,7 @@ pub(super) struct Election {
     pub vote: Vote,
     /// The other replicas with the same vote.
     pub agreeing: ReplicaSet,
+    /// Whether the vote has a majority and is waiting for `Timer::Settle`, in case a better vote arrives.
     settling: bool,
 }
 
@@ -24,16 +24,16 @@ impl Election {
 }
 
 impl<C: Value, S: Value> Zab<C, S> {
-    /// What the current epoch of a history counts for when histories are compared.
+    /// Returns the epoch by which a history is ranked: `current_epoch`, unless the deliberate bug `ZxidOnly` ignores it.
     pub(super) fn effective_epoch(&self, current_epoch: Term) -> Term {
         if self.params.mistake == Some(Mistake::ZxidOnly) { Term(0) } else { current_epoch }
     }
 
-    fn own_vote(&self) -> Vote {
+    /*>>vote_for_self*/ fn own_vote(&self) -> Vote {
         Vote { epoch: self.effective_epoch(self.current_epoch), zxid: self.last_zxid, id: self.group.id }
     }
 
-    /// Leaves its present part for discovery under `leader`, or for the election.
+    /// Leaves the current role and enters discovery under `leader`, or the election if `leader` is `None`.
     pub(super) fn switch_leader(&mut self, leader: Option<ReplicaId>, out: &mut Outbox<Self>) {
         self.phase = if leader.is_some() { Phase::Discovery } else { Phase::Election };
         self.leader = leader;
@@ -78,11 +78,11 @@ impl<C: Value, S: Value> Zab<C, S> {
         if self.phase != Phase::Election || self.unresponsive.contains(vote.id) {
             return;
         }
-        let own = (self.election.round, self.election.vote);
-        if (round, vote) < own {
-            return out.send(from, Message::Vote { round: own.0, vote: own.1 });
+        let current = (self.election.round, self.election.vote);
+        if (round, vote) < current {
+            return out.send(from, Message::Vote { round: current.0, vote: current.1 });
         }
-        if (round, vote) > own {
+        if (round, vote) > current {
             let interrupts = self.election.settling && vote <= self.election.vote;
             if interrupts && self.was_interrupted {
                 return;

@@ -5,19 +5,19 @@ use crate::{Alarm, Datum, Entries, Index, Named, Suffix, Term};
 use serde::Serialize;
 use switchyard_base::ids::ReplicaId;
 
-/// The name of a transaction.
+/// A ZooKeeper transaction ID.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[cfg_attr(feature = "serde", derive(serde::Deserialize))]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Zxid {
-    /// The epoch in which it was proposed.
+    /// The epoch in which the transaction was proposed.
     pub epoch: Term,
-    /// Its number in that epoch, from 1.
+    /// The transaction's number within its epoch, counted from 1.
     pub counter: u64,
 }
 
 impl Zxid {
-    /// The zxid of the transaction that comes `count` after this one, in `epoch`.
+    /// Returns the zxid that comes `count` transactions after this one, in `epoch`. The counter restarts if the epoch differs.
     #[must_use]
     pub fn plus(self, epoch: Term, count: usize) -> Self {
         Self { epoch, counter: if self.epoch == epoch { self.counter } else { 0 } + count as u64 }
@@ -30,50 +30,50 @@ impl From<Zxid> for Datum {
     }
 }
 
-/// A candidate. Of two votes the greater is the better.
+/// A vote for a candidate. Votes are ordered so that the greater one is the better.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(Serialize, serde::Deserialize))]
 pub struct Vote {
-    /// Its current epoch.
+    /// The candidate's current epoch.
     pub epoch: Term,
-    /// Its last transaction.
+    /// The candidate's last transaction.
     pub zxid: Zxid,
     /// The candidate.
     pub id: ReplicaId,
 }
 
-/// A whole history.
+/// A replica's complete transaction history.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(Serialize, serde::Deserialize))]
 pub struct History<C, S> {
-    /// Its transactions.
+    /// The transactions.
     pub log: Box<Suffix<C, S>>,
-    /// The last of them.
+    /// The ID of the last transaction.
     pub last: Zxid,
 }
 
-/// A message. Names in capitals are those of the DSN paper.
+/// A message between replicas. Names in capitals are those of the Zab paper (DSN 2011).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(Serialize, serde::Deserialize))]
 #[allow(missing_docs)]
 pub enum Message<C, S> {
-    /// Fast leader election.
+    /// A vote in the fast leader election.
     Vote { round: u64, vote: Vote },
     /// A leader's answer to a vote.
     Leading,
-    /// The sender was told to lead, and the election is skipped. It stands for the paper's leader oracle.
+    /// An announcement that the host has chosen the sender to lead, which skips the election. Models the paper's leader oracle.
     Nominate,
-    /// CEPOCH.
+    /// A follower's last promised epoch, sent to its prospective leader (CEPOCH).
     FollowerInfo { accepted_epoch: Term },
-    /// NEWEPOCH.
+    /// The prospective leader's proposal of a new epoch (NEWEPOCH).
     NewEpoch { epoch: Term },
-    /// ACK-E.
+    /// A follower's promise of the new epoch, with its history (ACK-E).
     AckEpoch { epoch: Term, current_epoch: Term, history: History<C, S> },
-    /// NEWLEADER.
+    /// The history that followers must adopt for the new epoch (NEWLEADER).
     NewLeader { epoch: Term, history: History<C, S> },
-    /// ACK-LD, for a history that ends at `last`.
+    /// A follower's acknowledgement of a history that ends at `last` (ACK-LD).
     AckNewLeader { epoch: Term, last: Index },
-    /// COMMIT-LD.
+    /// The leader's instruction to commit the adopted history up to `commit` (COMMIT-LD).
     CommitLeader { epoch: Term, commit: Index },
     /// Transactions from `zxid` on.
     Propose { zxid: Zxid, entries: Entries<C> },
@@ -83,7 +83,7 @@ pub enum Message<C, S> {
     Commit { zxid: Zxid },
     /// The leader's heartbeat.
     Ping { epoch: Term, last: Index, commit: Index },
-    /// Its answer.
+    /// The reply to `Ping`.
     Pong { epoch: Term, last: Index },
 }
 
@@ -107,13 +107,13 @@ kinds! {
 /// A timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// No leader was heard, or a phase made no progress.
+    /// The timeout for hearing from a leader, or for a phase to make progress.
     Failure,
-    /// A vote with a majority has met no better one.
+    /// The delay after which a vote with a majority becomes final, unless a better vote arrives.
     Settle,
-    /// A leader pings; a replica without one repeats its vote.
+    /// The interval at which a leader pings, and a replica without a leader repeats its vote.
     Heartbeat,
-    /// A leader counts the followers that it has heard.
+    /// The interval at which a leader checks that it has heard from a quorum.
     Quorum,
 }
 

@@ -1,4 +1,4 @@
-//! Discovery and synchronization: a new epoch, and one history for a majority (DSN paper, phases 1 and 2).
+//! Discovery and synchronization, in which a majority agrees on a new epoch and one history (phases 1 and 2 of the Zab paper, DSN 2011).
 
 use super::{History, Message, Mistake, Phase, Timer, Why, Write, Zab};
 use crate::{Index, Outbox, ReplicaSet, Term, Value};
@@ -12,7 +12,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         out.send(leader, Message::FollowerInfo { accepted_epoch: self.accepted_epoch });
     }
 
-    /// An epoch is promised once, so that it has one leader.
+    /// Handles `NewEpoch`. Each epoch is promised only once, so that it has at most one leader.
     pub(super) fn on_new_epoch(&mut self, leader: ReplicaId, epoch: Term, out: &mut Outbox<Self>) {
         if epoch < self.accepted_epoch {
             self.give_up(epoch, self.accepted_epoch, out);
@@ -37,7 +37,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         if epoch != self.accepted_epoch {
             return self.give_up(epoch, self.accepted_epoch, out);
         }
-        // Within an epoch a history only grows: a NewLeader that comes late must not cut acknowledged proposals.
+        // Within an epoch a history only grows: a late `NewLeader` must not remove acknowledged proposals.
         if (epoch, history.last) > (self.current_epoch, self.last_zxid) {
             out.note(Why::TookHistory { epoch, zxid: history.last });
             let history = if self.params.mistake == Some(Mistake::NoTruncation) {
@@ -83,21 +83,21 @@ impl<C: Value, S: Value> Zab<C, S> {
         History { log: self.history.suffix_after(Index::ZERO), last: self.last_zxid }
     }
 
-    /// This replica's history with the entries of `leaders` that have later zxids: a DIFF without its TRUNC (ZOOKEEPER-1154).
-    fn extended_history(&self, leaders: History<C, S>) -> History<C, S> {
-        let mut own = self.full_history().log;
+    /// Returns this replica's history extended by the entries of `leader_history` that have later zxids. This reproduces the bug ZOOKEEPER-1154: a DIFF without its TRUNC.
+    fn extended_history(&self, leader_history: History<C, S>) -> History<C, S> {
+        let mut log = self.full_history().log;
         let epoch = self.history.log().last_term();
-        let last = own.last();
-        if leaders.log.previous > last {
-            return leaders;
+        let last = log.last();
+        if leader_history.log.previous > last {
+            return leader_history;
         }
-        let places = (leaders.log.previous.next().0..).map(Index).zip(leaders.log.entries.iter());
-        let later = places.filter(|(index, entry)| (entry.term, *index) > (epoch, last)).map(|(_, entry)| entry);
-        own.entries = own.entries.iter().chain(later).cloned().collect();
-        History { log: own, last: leaders.last }
+        let indexed_entries = (leader_history.log.previous.next().0..).map(Index).zip(leader_history.log.entries.iter());
+        let later = indexed_entries.filter(|(index, entry)| (entry.term, *index) > (epoch, last)).map(|(_, entry)| entry);
+        log.entries = log.entries.iter().chain(later).cloned().collect();
+        History { log, last: leader_history.last }
     }
 
-    /// Takes `history` as that of the promised epoch.
+    /// Adopts `history` for the promised epoch, and returns the write to persist.
     fn adopt_history(&mut self, history: History<C, S>, out: &mut Outbox<Self>) -> Write<C, S> {
         self.current_epoch = self.accepted_epoch;
         self.last_zxid = history.last;
@@ -119,7 +119,9 @@ impl<C: Value, S: Value> Zab<C, S> {
         self.followers.joined = self.followers.joined.with(from);
         let epoch = self.accepted_epoch;
         if !self.is_leading() {
-        } else if !self.followers.has_epoch {
+return;
+}
+if !self.followers.has_epoch {
             self.count_joined(out)
         } else if accepted < epoch {
             out.send(from, Message::NewEpoch { epoch })
@@ -141,7 +143,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         }
     }
 
-    /// A follower that has promised this epoch gets the history as soon as it is chosen.
+    /// Registers a follower that has promised this epoch, and sends it the history if that is already chosen.
     fn connect(&mut self, follower: ReplicaId, out: &mut Outbox<Self>) {
         self.followers.connected = self.followers.connected.with(follower);
         if self.phase > Phase::Discovery {
@@ -158,8 +160,8 @@ impl<C: Value, S: Value> Zab<C, S> {
     ) {
         self.connect(from, out);
         if self.phase == Phase::Discovery {
-            let own = (self.current_epoch, self.last_zxid);
-            let (epoch, zxid) = self.best_history.as_ref().map_or(own, |(_, epoch, best)| (*epoch, best.last));
+            let local = (self.current_epoch, self.last_zxid);
+            let (epoch, zxid) = self.best_history.as_ref().map_or(local, |(_, epoch, best)| (*epoch, best.last));
             if (self.effective_epoch(current), history.last) > (self.effective_epoch(epoch), zxid) {
                 self.best_history = Some((from, current, history));
             }
@@ -213,7 +215,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         out.cancel_timer(Timer::Failure);
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
         self.await_followers(out);
-        // The first ping leaves a heartbeat from now, so its answers may miss the first check. These followers have just answered.
+        // The first ping is sent one heartbeat interval from now, so its replies may miss the first quorum check. Count the followers that have just answered instead.
         self.followers.heard = self.followers.synchronized;
         self.unresponsive = ReplicaSet::EMPTY;
     }

@@ -3,7 +3,7 @@
 use super::Zxid;
 use crate::{Edit, Journal, Term, Value};
 
-/// What survives a crash.
+/// A replica's durable state.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[cfg_attr(

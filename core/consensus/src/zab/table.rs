@@ -7,10 +7,10 @@ use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Entry, Measure, Param, Values};
 
-/// In milliseconds.
-const SETTLE: u64 = 20;
+/// The default of [`Params::settle`], in milliseconds.
+/*>>DEFAULT_SETTLE_MS*/ const SETTLE: u64 = 20;
 
-/// Zab as people choose it.
+/// The entry for Zab in the table of selectable protocols.
 pub const ENTRY: Entry<Plan> = Entry {
     key: "zab",
     name: "Zab",
@@ -21,7 +21,7 @@ pub const ENTRY: Entry<Plan> = Entry {
     build: |values| {
         let values = KeyedValues(PARAMS, values);
         let settle = values.get("settle", Values::duration);
-        values.plan(AnyParams::Zab(Params { common: Common::of(values), settle, mistake: Mistake::of(values) }))
+        values.plan(AnyParams::Zab(Params { common: Common::of(values), settle, mistake: Mistake::from_values(values) }))
     },
 };
 
@@ -38,14 +38,14 @@ const PARAMS: &[Param] = &[
     Mistake::PARAM,
 ];
 
-/// How Zab is set up.
+/// The parameters of Zab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Params {
     /// Timers, compaction and reads.
     pub common: Common,
-    /// How long a vote with a majority waits for a better one.
+    /// The time that a replica waits for a better vote after its vote has reached a majority.
     pub settle: Duration,
-    /// The rule that is broken.
+    /// The deliberate bug to enable, if any.
     pub mistake: Option<Mistake>,
 }
 

@@ -1,7 +1,6 @@
-//! Raft on small clusters: the claims of the paper one by one, and random faults against its properties.
+//! Tests of Raft on small clusters: each claim of the paper, and its safety and liveness under random faults.
 //!
-//! The clusters know nothing of the world: replicas, disks, messages and timers lie open, and a test or a seed decides
-//! what happens next.
+//! The clusters are independent of the simulator. Replicas, disks, messages and timers are directly accessible, and a test or a random seed decides what happens next.
 
 mod machine;
 mod checker;

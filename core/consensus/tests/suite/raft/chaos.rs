@@ -1,4 +1,4 @@
-//! A cluster in time, with random faults: everything that happens is drawn from one seed.
+//! A Raft cluster in simulated time with random faults, all derived from one seed. Times are in microseconds.
 
 use crate::raft::cluster::{Cluster, Envelope, id};
 use crate::raft::machine::Command;
@@ -11,14 +11,14 @@ use switchyard_consensus::raft::{Params, Reads, Rules, Timer, Why};
 use switchyard_consensus::{Change, ReplicaSet, Request, Response, Role};
 
 const MS: u64 = 1_000;
-/// How long faults go on.
+/// The time at which fault injection stops.
 const FAULTS_UNTIL: u64 = 2_500 * MS;
-/// By when all is well again, or never will be.
-const PATIENCE: u64 = 30_000 * MS;
+/// The time by which the cluster must have converged.
+/*>>LIVENESS_DEADLINE*/ const PATIENCE: u64 = 30_000 * MS;
 const CLIENTS: u32 = 3;
 const COMMANDS_EACH: u32 = 6;
-/// Replicas besides the first voters, for changes of membership.
-const SPARE: u64 = 2;
+/// The number of replicas beyond the initial voters, for membership changes.
+/*>>SPARE_REPLICAS*/ const SPARE: u64 = 2;
 
 enum Event {
     Deliver(Envelope),
@@ -27,11 +27,11 @@ enum Event {
     Restart(ReplicaId),
     Sync(ReplicaId),
     Heal,
-    /// A new leader of a storm reaches only some, and not for long.
-    Doom(ReplicaId),
+    /// Cuts a new leader off from some replicas and crashes it soon after.
+    /*>>DisruptLeader*/ Doom(ReplicaId),
     Crash(ReplicaId),
     Client(u32),
-    Look,
+    /*>>ReconcileMembers*/ Look,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -73,20 +73,20 @@ pub struct Chaos {
     rng: Rng,
     pub cluster: Cluster,
     now: u64,
-    next: u64,
+    /*>>last_event_number*/ next: u64,
     queue: BTreeMap<(u64, u64), Event>,
-    /// Timers that run, by the number of their event.
+    /// The event number of each pending timer.
     timers: BTreeMap<(ReplicaId, Timer), u64>,
-    /// Messages from the first to the second are lost.
-    cut: Vec<(ReplicaId, ReplicaId)>,
+    /// The directed links `(from, to)` on which messages are lost.
+    /*>>cut_links*/ cut: Vec<(ReplicaId, ReplicaId)>,
     faults: Vec<Fault>,
-    fault_every: u64,
-    lost_of_1000: u64,
-    doubled_of_1000: u64,
-    late_of_1000: u64,
-    storm: bool,
+    /*>>mean_fault_interval*/ fault_every: u64,
+    /*>>loss_per_mille*/ lost_of_1000: u64,
+    /*>>duplicate_per_mille*/ doubled_of_1000: u64,
+    /*>>delay_per_mille*/ late_of_1000: u64,
+    /*>>disrupts_leaders*/ storm: bool,
     clients: Vec<Client>,
-    pub seen: Seen,
+    /*>>coverage*/ pub seen: Seen,
 }
 
 fn params(rng: &mut Rng, rules: Rules) -> Params {
@@ -119,14 +119,14 @@ impl Chaos {
         let mut params = params(&mut rng, rules);
         let mut faults: Vec<Fault> = FAULTS.into_iter().filter(|_| rng.below(3) > 0).collect();
         let profile = rng.below(4);
-        let storm = profile == 0;
-        let moult = profile == 1;
-        if moult {
-            // Members change, and the cluster falls apart meanwhile.
+        let disrupts_leaders = profile == 0;
+        let churns_members = profile == 1;
+        if churns_members {
+            // Change the membership during partitions and crashes.
             faults = vec![Fault::Change, Fault::Change, Fault::Split, Fault::CrashLeader, Fault::Isolate];
         }
-        if storm {
-            // What figure 8 needs: leaders that fail while their entries, one a message, are on their way.
+        if disrupts_leaders {
+            // Provoke figure 8 of the Raft paper: leaders fail while their entries, one per message, are in flight.
             faults = vec![Fault::CrashLeader, Fault::Crash, Fault::CrashLeader, Fault::Campaign];
             params = Params {
                 append_entries_max: 1,
@@ -138,7 +138,7 @@ impl Chaos {
                 ..Params::paper()
             };
         }
-        // Removed replicas would disturb without end.
+        // Removed replicas would disrupt the cluster for ever without leader stickiness.
         params.leader_stickiness |= faults.contains(&Fault::Change);
         let mut cluster = Cluster::new(voters, params);
         if faults.contains(&Fault::Change) {
@@ -154,11 +154,11 @@ impl Chaos {
             timers: BTreeMap::new(),
             cut: Vec::new(),
             faults,
-            fault_every: if storm || moult { 80 * MS } else { (20 + rng.below(150)) * MS },
-            lost_of_1000: if storm { 100 } else { [0, 20, 150][rng.below(3) as usize] },
+            fault_every: if disrupts_leaders || churns_members { 80 * MS } else { (20 + rng.below(150)) * MS },
+            lost_of_1000: if disrupts_leaders { 100 } else { [0, 20, 150][rng.below(3) as usize] },
             doubled_of_1000: [0, 20, 150][rng.below(3) as usize],
             late_of_1000: [0, 20, 150][rng.below(3) as usize],
-            storm,
+            storm: disrupts_leaders,
             clients: Vec::new(),
             seen: Seen::default(),
             rng,
@@ -170,7 +170,7 @@ impl Chaos {
         chaos
     }
 
-    /// Runs to the end: faults, then peace. What was violated, if anything.
+    /// Injects faults, then runs without faults until the cluster converges. Returns the first violation as an error.
     pub fn run(&mut self) -> Result<(), String> {
         while self.now < FAULTS_UNTIL {
             self.step()?;
@@ -207,8 +207,8 @@ impl Chaos {
                     self.cluster.deliver(envelope);
                 }
             }
-            Event::Timer(replica, timer, set) => {
-                if self.timers.get(&(replica, timer)) == Some(&set) {
+            Event::Timer(replica, timer, event_number) => {
+                if self.timers.get(&(replica, timer)) == Some(&event_number) {
                     self.timers.remove(&(replica, timer));
                     self.cluster.fire(replica, timer);
                 }
@@ -235,16 +235,16 @@ impl Chaos {
         }
     }
 
-    fn later(&mut self, wait: u64, event: Event) {
+    /*>>schedule*/ fn later(&mut self, wait: u64, event: Event) {
         self.next += 1;
         self.queue.insert((self.now + wait, self.next), event);
     }
 
-    fn chance(&mut self, of_1000: u64) -> bool {
-        self.rng.below(1000) < of_1000
+    /*>>draw_per_mille*/ fn chance(&mut self, per_mille: u64) -> bool {
+        self.rng.below(1000) < per_mille
     }
 
-    /// Takes up what replicas have sent, set and noted.
+    /// Collects the messages, timer changes and notes that the replicas have produced.
     fn collect(&mut self) {
         let mut sent = std::mem::take(&mut self.cluster.network);
         for envelope in sent.drain(..) {
@@ -271,9 +271,9 @@ impl Chaos {
         self.cluster.timer_changes = changes;
         let cluster = &mut self.cluster;
         let mut elected = None;
-        for (replica, why) in cluster.notes.drain(..) {
-            self.seen.note(replica, &why);
-            if matches!(why, Why::BecameLeader { .. }) {
+        for (replica, reason) in cluster.notes.drain(..) {
+            self.seen.note(replica, &reason);
+            if matches!(reason, Why::BecameLeader { .. }) {
                 elected = Some(replica);
             }
         }
@@ -296,10 +296,10 @@ impl Chaos {
         if !self.cluster.is_up(replica) {
             return;
         }
-        let kept = self.rng.below(4) as usize;
-        self.seen.unsynced_writes_lost += self.cluster.crash(replica, kept);
-        self.timers.retain(|(of, _), _| *of != replica);
-        // Often at once: a replica that forgets something must be asked again soon for it to show.
+        let surviving_writes = self.rng.below(4) as usize;
+        self.seen.unsynced_writes_lost += self.cluster.crash(replica, surviving_writes);
+        self.timers.retain(|(owner, _), _| *owner != replica);
+        // Often restart almost at once, because lost state only shows if the replica is asked again soon.
         let wait = if self.rng.below(2) == 0 { self.rng.below(10 * MS) } else { self.rng.below(500 * MS) };
         self.later(wait, Event::Restart(replica));
     }
@@ -311,9 +311,9 @@ impl Chaos {
         }
     }
 
-    fn cut_between(&mut self, one: ReplicaSet, other: ReplicaSet) {
-        for from in one.iter() {
-            self.cut.extend(other.iter().map(|to| (from, to)));
+    fn cut_between(&mut self, senders: ReplicaSet, receivers: ReplicaSet) {
+        for from in senders.iter() {
+            self.cut.extend(receivers.iter().map(|to| (from, to)));
         }
     }
 
@@ -322,7 +322,7 @@ impl Chaos {
         self.later(wait, Event::Heal);
     }
 
-    fn some(&mut self) -> ReplicaSet {
+    /*>>random_subset*/ fn some(&mut self) -> ReplicaSet {
         let ids: Vec<_> = self.cluster.ids().collect();
         ids.into_iter().filter(|_| self.rng.below(2) == 0).collect()
     }
@@ -331,7 +331,7 @@ impl Chaos {
         if self.faults.is_empty() {
             return;
         }
-        let everybody: ReplicaSet = self.cluster.ids().collect();
+        let all_replicas: ReplicaSet = self.cluster.ids().collect();
         let replica = self.any_replica();
         match self.faults[self.rng.below(self.faults.len() as u64) as usize] {
             Fault::Crash => self.crash(replica),
@@ -348,19 +348,19 @@ impl Chaos {
             }
             Fault::Isolate => {
                 let alone = ReplicaSet::EMPTY.with(replica);
-                self.cut_between(alone, everybody);
-                self.cut_between(everybody, alone);
+                self.cut_between(alone, all_replicas);
+                self.cut_between(all_replicas, alone);
                 self.heal_later();
             }
             Fault::Split => {
                 let half = self.some();
-                self.cut_between(half, everybody.difference(half));
-                self.cut_between(everybody.difference(half), half);
+                self.cut_between(half, all_replicas.difference(half));
+                self.cut_between(all_replicas.difference(half), half);
                 self.heal_later();
             }
             Fault::OneWay => {
-                let deaf = self.some();
-                self.cut_between(everybody.difference(deaf), deaf);
+                let unreachable = self.some();
+                self.cut_between(all_replicas.difference(unreachable), unreachable);
                 self.heal_later();
             }
             Fault::Change => self.change(replica),
@@ -384,7 +384,7 @@ impl Chaos {
         }
     }
 
-    fn doom(&mut self, leader: ReplicaId) {
+    /*>>disrupt_leader*/ fn doom(&mut self, leader: ReplicaId) {
         let unreached = self.some();
         let wait = self.rng.below(80 * MS);
         self.cut_between(ReplicaSet::EMPTY.with(leader), unreached);
@@ -407,34 +407,34 @@ impl Chaos {
         self.cluster.change(leader, change);
     }
 
-    /// A client asks, or asks again, until it sees its command done; then it goes on to the next.
-    fn ask(&mut self, number: u32) {
-        let command = |done: u32| -> Command { number * COMMANDS_EACH + done };
-        let done = self.clients[number as usize].done;
+    /// Lets a client submit its current command, which it retries until the command is applied before moving on to the next.
+    /*>>step_client*/ fn ask(&mut self, client: u32) {
+        let command = |done: u32| -> Command { client * COMMANDS_EACH + done };
+        let done = self.clients[client as usize].done;
         let ids: Vec<_> = self.cluster.ids().collect();
         if ids.iter().any(|id| self.cluster.machine(*id).done.contains(&command(done))) {
-            self.clients[number as usize].done += 1;
+            self.clients[client as usize].done += 1;
         }
-        let done = self.clients[number as usize].done;
+        let done = self.clients[client as usize].done;
         if done == COMMANDS_EACH {
             return;
         }
-        let target = id(self.clients[number as usize].target % ids.len() as u8);
-        let answer = self.cluster.propose_as(target, Cluster::stamp(number, done + 1), command(done));
+        let target = id(self.clients[client as usize].target % ids.len() as u8);
+        let answer = self.cluster.propose_as(target, Cluster::stamp(client, done + 1), command(done));
         let mut wait = 50 * MS + self.rng.below(100 * MS);
         match answer {
             Some(Response::Proposed { .. }) => {}
             Some(Response::NotLeader { leader: Some(leader), .. }) => {
-                self.clients[number as usize].target = leader.0;
+                self.clients[client as usize].target = leader.0;
                 wait = self.rng.below(10 * MS);
             }
-            _ => self.clients[number as usize].target = self.rng.below(ids.len() as u64) as u8,
+            _ => self.clients[client as usize].target = self.rng.below(ids.len() as u64) as u8,
         }
-        self.later(wait, Event::Client(number));
+        self.later(wait, Event::Client(client));
     }
 
-    /// Faults stop: every replica runs, every message arrives.
-    fn make_peace(&mut self) {
+    /// Ends all faults, so that every replica runs and every message arrives.
+    /*>>stop_faults*/ fn make_peace(&mut self) {
         self.lost_of_1000 = 0;
         self.doubled_of_1000 = 0;
         self.late_of_1000 = 0;
@@ -447,9 +447,8 @@ impl Chaos {
         self.later(0, Event::Look);
     }
 
-    /// Switches off who is no member any more, as an operator would, and on again who is one after all: the leader that
-    /// was looked at before may have been an old one.
-    fn retire(&mut self) {
+    /// Shuts down removed replicas, as an operator would. Also restarts current members, because an earlier call may have consulted a stale leader.
+    /*>>reconcile_members*/ fn retire(&mut self) {
         self.later(100 * MS, Event::Look);
         let Some(leader) = self.cluster.leader() else { return };
         let view = self.cluster.view(leader);
@@ -461,13 +460,13 @@ impl Chaos {
                 self.restart(replica);
             } else if self.cluster.is_up(replica) && self.cluster.role(replica) != Role::Leader {
                 self.cluster.crash(replica, 0);
-                self.timers.retain(|(of, _), _| *of != replica);
+                self.timers.retain(|(owner, _), _| *owner != replica);
             }
         }
     }
 
-    /// A leader leads, all commands are done, and all members are in the same state.
-    fn all_is_well(&self) -> bool {
+    /// Returns whether there is a leader, all commands are applied, and all members have the same state.
+    /*>>has_converged*/ fn all_is_well(&self) -> bool {
         if self.clients.iter().any(|client| client.done < COMMANDS_EACH) {
             return false;
         }

@@ -1,4 +1,4 @@
-//! What must hold after every step (paper figure 3), checked from outside the protocol.
+//! The safety properties that must hold after every step (Raft paper, figure 3), checked from outside the protocol.
 
 use crate::raft::machine::{Command, Machine, digest};
 use std::collections::BTreeMap;
@@ -6,44 +6,44 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::raft::Log;
 use switchyard_consensus::{Entry, Index, Payload, RequestId, Term};
 
-/// What was ever seen of one place of the log in one term.
-struct Seen {
+/// An entry observed in some replica's log at a given index and term.
+/*>>ObservedEntry*/ struct Seen {
     term: Term,
-    previous: Term,
+    /*>>previous_term*/ previous: Term,
     payload: Payload<Command>,
 }
 
 struct Committed {
     term: Term,
-    /// The term in which it was committed, or a later one.
-    by: Term,
-    /// Of the log up to here.
+    /// The term in which the entry was committed, or a later one.
+    /*>>commit_term*/ by: Term,
+    /// The hash of the log up to and including this entry.
     digest: u64,
 }
 
 #[derive(Default)]
 pub struct Checker {
     leaders: BTreeMap<Term, ReplicaId>,
-    /// By index, from 1.
+    /// The entries observed at each log index; element 0 is index 1.
     seen: Vec<Vec<Seen>>,
-    /// By index, from 1.
+    /// The committed entries; element 0 is index 1.
     committed: Vec<Committed>,
-    /// For every read, what was committed when it was asked.
-    floors: BTreeMap<RequestId, Index>,
+    /// The last committed index at the time when each read was requested.
+    /*>>min_read_indices*/ floors: BTreeMap<RequestId, Index>,
     pub violation: Option<String>,
 }
 
 impl Checker {
-    pub fn violated(&mut self, what: String) {
-        self.violation.get_or_insert(what);
+    /*>>report_violation*/ pub fn violated(&mut self, message: String) {
+        self.violation.get_or_insert(message);
     }
 
-    /// The last place that was applied anywhere.
+    /// Returns the highest index that any replica has applied.
     pub fn last_committed(&self) -> Index {
         Index(self.committed.len() as u64)
     }
 
-    /// Election safety: at most one leader a term. Leader completeness: it has what was committed before its term.
+    /// Checks Election Safety (at most one leader per term) and Leader Completeness (a leader has every entry committed before its term).
     pub fn on_leader(&mut self, id: ReplicaId, term: Term, log: &Log<Command>) {
         if let Some(other) = self.leaders.insert(term, id).filter(|other| *other != id) {
             self.violated(format!("election safety: {other} and {id} both lead term {term}"));
@@ -53,21 +53,21 @@ impl Checker {
             committed.by < term && index > log.base_index() && !log.matches(index, committed.term)
         });
         if let Some((index, committed)) = lost {
-            let what = format!("entry {index} of term {}, committed in term {}", committed.term, committed.by);
-            self.violated(format!("leader completeness: {id} leads term {term} without {what}"));
+            let missing_entry = format!("entry {index} of term {}, committed in term {}", committed.term, committed.by);
+            self.violated(format!("leader completeness: {id} leads term {term} without {missing_entry}"));
         }
     }
 
-    /// Log matching, by induction: a place and a term stand for one payload and one term before it.
+    /// Checks Log Matching by induction: an index and a term determine the payload and the term of the preceding entry.
     pub fn on_appended(&mut self, id: ReplicaId, log: &Log<Command>, after: Index) {
         let mut index = after.next();
         while let Some(entry) = log.get(index) {
-            let place = index.0 as usize - 1;
-            if self.seen.len() <= place {
-                self.seen.resize_with(place + 1, Vec::new);
+            let offset = index.0 as usize - 1;
+            if self.seen.len() <= offset {
+                self.seen.resize_with(offset + 1, Vec::new);
             }
             let previous = log.term_at(index.previous()).expect("the place before an entry is known");
-            match self.seen[place].iter().find(|seen| seen.term == entry.term) {
+            match self.seen[offset].iter().find(|seen| seen.term == entry.term) {
                 Some(seen) if seen.previous != previous || seen.payload != entry.payload => {
                     let term = entry.term;
                     self.violated(format!("log matching: {id} has another entry {index} of term {term} than others"));
@@ -75,19 +75,19 @@ impl Checker {
                 Some(_) => {}
                 None => {
                     let payload = entry.payload.clone();
-                    self.seen[place].push(Seen { term: entry.term, previous, payload });
+                    self.seen[offset].push(Seen { term: entry.term, previous, payload });
                 }
             }
             index = index.next();
         }
     }
 
-    /// State machine safety: all replicas apply the same entry at an index.
-    pub fn on_apply(&mut self, id: ReplicaId, index: Index, entry: &Entry<Command>, by: Term) {
-        let place = index.0 as usize - 1;
-        let before = place.checked_sub(1).map_or(0, |place| self.committed.get(place).map_or(0, |c| c.digest));
-        let digest = digest(before, entry);
-        match self.committed.get(place) {
+    /// Checks State Machine Safety: all replicas apply the same entry at an index.
+    pub fn on_apply(&mut self, id: ReplicaId, index: Index, entry: &Entry<Command>, commit_term: Term) {
+        let offset = index.0 as usize - 1;
+        let previous_digest = offset.checked_sub(1).map_or(0, |offset| self.committed.get(offset).map_or(0, |c| c.digest));
+        let digest = digest(previous_digest, entry);
+        match self.committed.get(offset) {
             Some(committed) if committed.digest != digest => {
                 let applied = entry.term;
                 let first = committed.term;
@@ -96,15 +96,15 @@ impl Checker {
                 ));
             }
             Some(_) => {}
-            None if place > self.committed.len() => self.violated(format!("{id} applies entry {index} too early")),
-            None => self.committed.push(Committed { term: entry.term, by, digest }),
+            None if offset > self.committed.len() => self.violated(format!("{id} applies entry {index} too early")),
+            None => self.committed.push(Committed { term: entry.term, by: commit_term, digest }),
         }
     }
 
-    /// The same, for a state that came as a snapshot.
+    /// Checks State Machine Safety for a state restored from a snapshot.
     pub fn on_restore(&mut self, id: ReplicaId, machine: &Machine) {
-        let place = (machine.applied.0 as usize).checked_sub(1);
-        let committed = place.and_then(|place| self.committed.get(place));
+        let offset = (machine.applied.0 as usize).checked_sub(1);
+        let committed = offset.and_then(|offset| self.committed.get(offset));
         if committed.is_none_or(|committed| committed.digest != machine.digest) {
             self.violated(format!("state machine safety: {id} restores a state at {} of its own", machine.applied));
         }
@@ -114,12 +114,12 @@ impl Checker {
         self.floors.insert(id, self.last_committed());
     }
 
-    /// Reads see what was committed before they were asked.
+    /// Checks that a read sees everything committed before it was requested.
     pub fn on_read_answered(&mut self, replica: ReplicaId, id: RequestId, index: Index, machine: &Machine) {
-        let floor = self.floors[&id];
-        if index < floor || machine.applied < index {
+        let min_index = self.floors[&id];
+        if index < min_index || machine.applied < index {
             let applied = machine.applied;
-            self.violated(format!("stale read: {replica}, at {applied}, reads at {index} what was {floor} when asked"));
+            self.violated(format!("stale read: {replica}, at {applied}, reads at {index} what was {min_index} when asked"));
         }
     }
 }

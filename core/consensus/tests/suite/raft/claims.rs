@@ -1,5 +1,4 @@
-//! One test a claim, in the order of the paper (extended version, 2014): its sections stand in the names of the
-//! modules. Dissertation sections are cited where the paper has none.
+//! One test per claim of the Raft paper (extended version, 2014), in modules named after its sections. Ongaro's dissertation is cited for topics that the paper does not cover.
 
 mod section_5_1_terms;
 mod section_5_2_elections;

@@ -1,4 +1,4 @@
-//! A cluster that lies open: every message, timer and disk is in the hands of the test.
+//! A Raft cluster in which the test controls every message, timer and disk.
 
 use crate::raft::checker::Checker;
 use crate::raft::machine::{Command, Machine};
@@ -16,7 +16,7 @@ pub type Replica = Raft<Command, Arc<Machine>>;
 pub type Message = raft::Message<Command, Arc<Machine>>;
 pub type Storage = raft::Storage<Command, Arc<Machine>>;
 
-/// How many bytes a snapshot counts for.
+/// The nominal size of a snapshot in bytes.
 pub const SNAPSHOT_BYTES: u64 = 100;
 
 /// A message on its way.
@@ -31,13 +31,13 @@ pub struct Envelope {
 pub type TimerChange = (ReplicaId, Timer, Option<(Duration, Duration)>);
 
 struct Node {
-    /// `None` while crashed.
+    /// The running replica; `None` while crashed.
     replica: Option<Replica>,
     initial: Membership,
     disk: Storage,
     /// The effects of handlers whose writes are not durable yet, oldest first.
     held: VecDeque<Vec<Effect<Replica>>>,
-    /// True while nothing becomes durable until [`Cluster::sync`].
+    /// Whether writes stay pending until [`Cluster::sync`].
     slow_disk: bool,
     machine: Machine,
     timers: BTreeMap<Timer, (Duration, Duration)>,
@@ -47,14 +47,14 @@ pub struct Cluster {
     nodes: Vec<Node>,
     params: Params,
     out: Outbox<Replica>,
-    /// Sent, not delivered.
+    /// The messages that are sent but not yet delivered.
     pub network: Vec<Envelope>,
-    /// Timers set and cancelled since a test took them out.
+    /// The timers set and cancelled since a test last cleared this list.
     pub timer_changes: Vec<TimerChange>,
     pub answers: Vec<(ReplicaId, Response)>,
     pub notes: Vec<(ReplicaId, Why)>,
-    /// Who decides since when.
-    pub decides: Vec<(ReplicaId, Term)>,
+    /// The replica and term of each `Effect::Lead`.
+    /*>>ready_leaders*/ pub decides: Vec<(ReplicaId, Term)>,
     pub checker: Checker,
     requests: u64,
 }
@@ -68,15 +68,15 @@ pub fn set(numbers: &[u8]) -> ReplicaSet {
 }
 
 pub fn entries(terms: &[u64]) -> Entries<Command> {
-    let entry = |(place, term): (usize, &u64)| Entry {
+    let entry = |(position, term): (usize, &u64)| Entry {
         term: Term(*term),
-        // What stands at a place in a term is the same everywhere.
-        payload: Payload::Command { stamp: Stamp::default(), command: (place as u32 + 1) * 100 + *term as u32 },
+        // Derive the command from index and term, so that all logs satisfy Log Matching.
+        payload: Payload::Command { stamp: Stamp::default(), command: (position as u32 + 1) * 100 + *term as u32 },
     };
     terms.iter().enumerate().map(entry).collect()
 }
 
-/// A disk with these terms in its log.
+/// Returns a storage whose log has one entry for each of `terms`.
 pub fn disk(current_term: u64, terms: &[u64]) -> Storage {
     let mut storage = Storage { current_term: Term(current_term), ..Storage::default() };
     storage.write(raft::Write::Append { previous: Index(0), entries: entries(terms) });
@@ -84,12 +84,12 @@ pub fn disk(current_term: u64, terms: &[u64]) -> Storage {
 }
 
 impl Cluster {
-    /// So many voters, started for the first time.
+    /// Creates a cluster of `voters` replicas with empty disks.
     pub fn new(voters: usize, params: Params) -> Self {
         Self::with_disks(vec![Storage::default(); voters], params)
     }
 
-    /// Voters with something on their disks.
+    /// Creates a cluster with one voter for each of `disks`.
     pub fn with_disks(disks: Vec<Storage>, params: Params) -> Self {
         let initial = Membership::of(ReplicaSet::first(disks.len()));
         let mut cluster = Self {
@@ -108,7 +108,7 @@ impl Cluster {
         cluster
     }
 
-    /// One more replica, a member of nothing.
+    /// Starts an additional replica that is not a member yet.
     pub fn add_node(&mut self) -> ReplicaId {
         self.join(Membership::default(), Storage::default());
         id(self.nodes.len() as u8 - 1)
@@ -174,26 +174,28 @@ impl Cluster {
         self.view(id).commit_index.0
     }
 
-    /// The leader of the latest term.
+    /// Returns the running leader with the highest term.
     pub fn leader(&self) -> Option<ReplicaId> {
         let leads = |id: &ReplicaId| self.is_up(*id) && self.role(*id) == Role::Leader;
         self.ids().filter(leads).max_by_key(|id| self.term(*id))
     }
 
-    /// Runs a handler, checks what it did, and does what it wants done.
+    /// Runs `handler` on a replica, checks the safety properties, and performs or queues the effects.
     fn handle(&mut self, id: ReplicaId, handler: impl FnOnce(&mut Replica, &mut Outbox<Replica>)) {
         let node = &mut self.nodes[id.index()];
         let Some(replica) = &mut node.replica else { return };
-        let before = (replica.role(), replica.storage().current_term, replica.storage().log.last_index());
-        let before_term = replica.storage().log.last_term();
+        let old_role = replica.role();
+let old_term = replica.storage().current_term;
+let old_last_index = replica.storage().log.last_index();
+let old_last_term = replica.storage().log.last_term();
         handler(replica, &mut self.out);
         let log = &replica.storage().log;
         let term = replica.storage().current_term;
         let effects: Vec<_> = self.out.drain().collect();
-        if before.0 == Role::Leader && replica.role() == Role::Leader && before.1 == term {
+        if old_role == Role::Leader && replica.role() == Role::Leader && old_term == term {
             // Leader append-only.
-            if before.2 > log.base_index() && !log.matches(before.2, before_term) {
-                self.checker.violated(format!("leader append-only: {id} lost its entry {}", before.2));
+            if old_last_index > log.base_index() && !log.matches(old_last_index, old_last_term) {
+                self.checker.violated(format!("leader append-only: {id} lost its entry {}", old_last_index));
             }
         } else if replica.role() == Role::Leader {
             self.checker.on_leader(id, term, log);
@@ -203,11 +205,11 @@ impl Cluster {
                 self.checker.on_appended(id, log, *previous);
             }
         }
-        // What is held back is first: effects are released in the order of their handlers.
+        // Queue behind any held effects, because effects are released in the order of their handlers.
         if node.slow_disk || !node.held.is_empty() { node.held.push_back(effects) } else { self.release(id, effects) }
     }
 
-    /// Makes writes durable, then lets the rest be seen.
+    /// Makes the writes durable, then performs the other effects.
     fn release(&mut self, id: ReplicaId, effects: Vec<Effect<Replica>>) {
         let node = &mut self.nodes[id.index()];
         let mut snapshot_wanted = false;
@@ -216,7 +218,7 @@ impl Cluster {
                 node.disk.write(write.clone());
             }
         }
-        let by = node.disk.current_term;
+        let commit_term = node.disk.current_term;
         for effect in effects {
             match effect {
                 Effect::Persist(_) => {}
@@ -235,7 +237,7 @@ impl Cluster {
                         if !node.machine.apply(entry) {
                             self.checker.violated(format!("exactly once: {id} does {:?} again", entry.payload));
                         }
-                        self.checker.on_apply(id, index, entry, by);
+                        self.checker.on_apply(id, index, entry, commit_term);
                     }
                 }
                 Effect::Restore { index, state } => {
@@ -251,7 +253,7 @@ impl Cluster {
                     }
                     self.answers.push((id, response));
                 }
-                Effect::Note(why) => self.notes.push((id, why)),
+                Effect::Note(reason) => self.notes.push((id, reason)),
             }
         }
         if snapshot_wanted {
@@ -264,7 +266,7 @@ impl Cluster {
         self.handle(to, |replica, out| replica.on_message(from, message, out));
     }
 
-    /// The timer is due.
+    /// Fires `timer` on the replica `id`.
     pub fn fire(&mut self, id: ReplicaId, timer: Timer) {
         self.nodes[id.index()].timers.remove(&timer);
         self.handle(id, |replica, out| replica.on_timer(timer, out));
@@ -277,22 +279,22 @@ impl Cluster {
         self.handle(id, |replica, out| replica.on_request(request, out));
     }
 
-    /// The state machine's state, for the replica to keep.
+    /// Passes a snapshot of its state machine to the replica `id`.
     pub fn snapshot(&mut self, id: ReplicaId) {
         let state = Arc::new(self.machine(id).clone());
         self.request(id, Request::Snapshot { index: state.applied, state, bytes: SNAPSHOT_BYTES });
     }
 
-    /// Everything but the disk is gone. Of the writes that were not durable yet, the first `kept` became so.
-    pub fn crash(&mut self, id: ReplicaId, kept: usize) -> usize {
+    /// Crashes a replica, keeping only its disk. The first `surviving_writes` pending writes still become durable. Returns the number of writes lost.
+    pub fn crash(&mut self, id: ReplicaId, surviving_writes: usize) -> usize {
         let node = &mut self.nodes[id.index()];
         let writes = node.held.drain(..).flatten().filter_map(|effect| match effect {
             Effect::Persist(write) => Some(write),
             _ => None,
         });
         let mut lost = 0;
-        for (place, write) in writes.enumerate() {
-            if place < kept {
+        for (position, write) in writes.enumerate() {
+            if position < surviving_writes {
                 node.disk.write(write)
             } else {
                 lost += 1;
@@ -314,7 +316,7 @@ impl Cluster {
         self.handle(id, |_, _| {});
     }
 
-    /// From here on nothing becomes durable, and nothing is heard of it, until it is synced.
+    /// Holds back the replica's writes and all its other effects until [`Self::sync`].
     pub fn slow_disk(&mut self, id: ReplicaId) {
         self.nodes[id.index()].slow_disk = true;
     }
@@ -332,14 +334,14 @@ impl Cluster {
     }
 
     fn answer_to(&mut self, request: RequestId) -> Option<Response> {
-        let is_it = |response: &Response| match response {
+        let is_match = |response: &Response| match response {
             Response::Proposed { id, .. }
             | Response::ReadAt { id, .. }
             | Response::NotLeader { id, .. }
             | Response::Refused { id, .. }
             | Response::Transferring { id } => *id == request,
         };
-        self.answers.iter().map(|(_, response)| *response).find(is_it)
+        self.answers.iter().map(|(_, response)| *response).find(is_match)
     }
 
     /// Proposes a command without a session.
@@ -365,7 +367,7 @@ impl Cluster {
         self.answer_to(request)
     }
 
-    /// Asks for a read; its number, to look for the answer.
+    /// Requests a read, and returns the ID under which its response can be looked up.
     pub fn read(&mut self, at: ReplicaId) -> RequestId {
         let request = self.next_request();
         self.request(at, Request::Read(request));
@@ -376,7 +378,7 @@ impl Cluster {
         self.answer_to(request)
     }
 
-    /// The election timer is due; so is the shorter stickiness.
+    /// Fires the election timer, after the shorter stickiness timer if that is pending.
     pub fn time_out(&mut self, id: ReplicaId) {
         if self.timer(id, Timer::Stickiness).is_some() {
             self.fire(id, Timer::Stickiness);
@@ -405,7 +407,7 @@ impl Cluster {
         self.settle_if(|envelope| among.contains(envelope.from) && among.contains(envelope.to));
     }
 
-    /// Makes `leader` the leader, with all votes, and lets the news spread.
+    /// Elects `leader` with all messages delivered, then completes one heartbeat round.
     pub fn elect(&mut self, leader: ReplicaId) {
         self.time_out(leader);
         self.settle();
@@ -414,29 +416,29 @@ impl Cluster {
         self.settle();
     }
 
-    /// Messages on their way to `to`.
+    /// Returns the messages in flight to `to`.
     pub fn sent_to(&self, to: ReplicaId) -> Vec<&Message> {
         self.network.iter().filter(|envelope| envelope.to == to).map(|envelope| &envelope.message).collect()
     }
 
-    /// The first message to `to` is lost, or taken by the test.
+    /// Removes and returns the first message in flight to `to`.
     pub fn take(&mut self, to: ReplicaId) -> Option<Envelope> {
-        let place = self.network.iter().position(|envelope| envelope.to == to)?;
-        Some(self.network.remove(place))
+        let position = self.network.iter().position(|envelope| envelope.to == to)?;
+        Some(self.network.remove(position))
     }
 
-    pub fn lose_everything(&mut self) {
+    /*>>drop_all_messages*/ pub fn lose_everything(&mut self) {
         self.network.clear();
     }
 
-    /// A session's command.
+    /// Returns the stamp of command number `serial` in `session`.
     pub fn stamp(session: u32, serial: u32) -> Stamp {
-        // It waits for one at a time.
+        // The client has only one command outstanding at a time.
         Stamp { session: SessionId(session), serial, unanswered: serial }
     }
 
-    /// Puts a replica in the middle of things.
-    pub fn set(&mut self, id: ReplicaId, role: SettingRole, commit_index: u64) {
+    /// Recreates a replica from its disk with the given role and commit index.
+    /*>>preset*/ pub fn set(&mut self, id: ReplicaId, role: SettingRole, commit_index: u64) {
         let node = &mut self.nodes[id.index()];
         let boot = Boot { id, params: self.params, membership: node.initial, storage: node.disk.clone() };
         let setting = Setting { role, commit_index: Index(commit_index) };

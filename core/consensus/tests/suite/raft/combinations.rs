@@ -18,7 +18,7 @@ pub fn request_vote(term: u64, last_index: u64) -> Message {
 }
 
 /// Returns a cluster of three in which replica 0 leads.
-pub fn led(params: Params) -> Cluster {
+/*>>cluster_with_leader*/ pub fn led(params: Params) -> Cluster {
     let mut cluster = Cluster::new(3, params);
     cluster.elect(id(0));
     cluster

@@ -1,4 +1,4 @@
-//! Details of Raft: its parameters, the reasons that it gives and the messages that it saves.
+//! Tests of Raft's parameters, the reasons that it reports for its decisions, and the messages that it avoids.
 
 use crate::raft::cluster::{Cluster, Message, entries, id, set};
 use crate::raft::combinations::{commit_without_last, deliver, led, request_vote};
@@ -17,7 +17,7 @@ fn take_append(cluster: &mut Cluster, replica: u8) -> (u64, usize) {
 }
 
 #[test]
-fn a_leader_of_the_paper_stays_without_a_quorum() {
+fn paper_params_disable_check_quorum() {
     let mut cluster = led(Params::paper());
     cluster.fire(id(0), Timer::CheckQuorum);
     cluster.fire(id(0), Timer::CheckQuorum);
@@ -25,14 +25,14 @@ fn a_leader_of_the_paper_stays_without_a_quorum() {
 }
 
 #[test]
-fn a_leader_of_the_paper_takes_no_snapshot() {
+fn paper_params_disable_snapshots() {
     let mut cluster = led(Params::paper());
     commit_without_last(&mut cluster, Params::default().snapshot_entries as u32);
     assert_eq!(cluster.view(id(0)).snapshot, None);
 }
 
 #[test]
-fn timers_tell_the_host_their_purpose() {
+fn timers_report_their_purpose() {
     assert_eq!(Timer::Election.alarm(), Alarm::Election);
     assert_eq!(Timer::Heartbeat.alarm(), Alarm::Heartbeat);
     assert_eq!(Timer::Lease(1).alarm(), Alarm::Expiry);
@@ -48,9 +48,9 @@ fn a_voter_that_has_voted_gives_that_as_its_reason() {
 }
 
 #[test]
-fn a_counted_vote_says_whether_it_is_a_pre_vote() {
+fn vote_counted_note_records_whether_it_was_a_pre_vote() {
     let cluster = led(Params::default());
-    let counted = cluster.notes.iter().filter_map(|(_, why)| match why {
+    let counted = cluster.notes.iter().filter_map(|(_, reason)| match reason {
         Why::VoteCounted { pre_vote, .. } => Some(*pre_vote),
         _ => None,
     });
@@ -63,7 +63,7 @@ fn a_heartbeat_of_the_known_leader_is_no_change_of_role() {
     cluster.notes.clear();
     cluster.fire(id(0), Timer::Heartbeat);
     cluster.settle();
-    assert!(!cluster.notes.iter().any(|(_, why)| matches!(why, Why::BecameFollower { .. })));
+    assert!(!cluster.notes.iter().any(|(_, reason)| matches!(reason, Why::BecameFollower { .. })));
 }
 
 #[test]
@@ -135,14 +135,14 @@ fn a_joint_configuration_is_reported_as_committed_once() {
     let reports = cluster
         .notes
         .iter()
-        .filter(|(replica, why)| *replica == id(2) && matches!(why, Why::MembershipCommitted { .. }));
+        .filter(|(replica, reason)| *replica == id(2) && matches!(reason, Why::MembershipCommitted { .. }));
     assert_eq!(reports.count(), 1);
 }
 
 #[test]
 fn an_election_passes_its_milestones() {
     let cluster = led(Params::default());
-    let milestones: Vec<_> = cluster.notes.iter().map(|(_, why)| why.milestone()).collect();
+    let milestones: Vec<_> = cluster.notes.iter().map(|(_, reason)| reason.milestone()).collect();
     for expected in [
         Milestone::Became(Role::PreCandidate, Term(0)),
         Milestone::Voted { binds: false },
@@ -159,14 +159,14 @@ fn only_some_reasons_explain_what_follows_them() {
 }
 
 #[test]
-fn the_candidate_of_an_exercise_has_its_own_vote() {
+fn preset_candidate_has_voted_for_itself() {
     let mut cluster = Cluster::new(3, Params::paper());
     cluster.set(id(1), SettingRole::Candidate, 0);
     assert_eq!(cluster.view(id(1)).votes.granted, set(&[1]));
 }
 
 #[test]
-fn parameters_that_do_not_fit_are_refused_by_their_key() {
+fn invalid_parameters_are_reported_by_key() {
     let refused_key = |params: Params| params.check().err().map(|(key, _)| key);
     let long = Duration::SECOND;
     let default = Params::default();
@@ -177,7 +177,7 @@ fn parameters_that_do_not_fit_are_refused_by_their_key() {
 }
 
 #[test]
-fn raft_tells_the_host_its_abilities() {
+fn params_report_the_abilities_of_raft() {
     let expected = Abilities { membership: true, transfer: true, logs: true, corruption: true, ..Abilities::default() };
     assert_eq!(Params::default().abilities(), expected);
     assert!(Params { reads: Reads::Lease, ..Params::default() }.abilities().leases);

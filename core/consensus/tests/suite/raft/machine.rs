@@ -1,16 +1,16 @@
-//! A state machine that remembers what it did.
+//! A test state machine that records the commands that it has applied.
 
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use switchyard_consensus::{Admission, Entry, Index, Payload, Sessions};
 
-/// Commands are numbers, each wanted once.
+/// A command, identified by a number. Each must take effect exactly once.
 pub type Command = u32;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Machine {
     pub applied: Index,
-    /// Of all entries applied, in their order.
+    /// The hash of all applied entries, in order.
     pub digest: u64,
     sessions: Sessions<Command>,
     pub done: BTreeSet<Command>,
@@ -23,7 +23,7 @@ impl Default for Machine {
 }
 
 impl Machine {
-    /// Applies the next entry; false when a command took effect that had taken effect before.
+    /// Applies the next entry. Returns `false` if its command took effect for the second time.
     pub fn apply(&mut self, entry: &Entry<Command>) -> bool {
         self.applied = self.applied.next();
         self.digest = digest(self.digest, entry);
@@ -39,9 +39,9 @@ impl Machine {
     }
 }
 
-/// The digest after one more entry.
-pub fn digest(before: u64, entry: &Entry<Command>) -> u64 {
+/// Returns the hash `previous` extended by `entry`.
+pub fn digest(previous: u64, entry: &Entry<Command>) -> u64 {
     let mut hasher = DefaultHasher::new();
-    (before, entry).hash(&mut hasher);
+    (previous, entry).hash(&mut hasher);
     hasher.finish()
 }

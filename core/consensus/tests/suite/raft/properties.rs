@@ -1,4 +1,4 @@
-//! Safety after every step, and life after peace, whatever happens in between; and what each rule is good for.
+//! Randomized tests: safety holds after every step, liveness holds once faults stop, and disabling a rule of Raft violates safety.
 //!
 //! A failure names its seed: `SWITCHYARD_SEED=n cargo test -p switchyard-consensus --test suite one_seed -- --nocapture` runs it.
 
@@ -8,19 +8,19 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::Term;
 use switchyard_consensus::raft::{FollowReason, ReadRule, Rules, TransferStep, VoteRule, Why};
 
-/// What happened, and how often.
+/// Counts of the notable events that occurred in one or more runs.
 #[derive(Default, Debug)]
-pub struct Seen {
+/*>>Coverage*/ pub struct Seen {
     pub unsynced_writes_lost: usize,
     pub restarts_from_snapshot: usize,
-    what: BTreeMap<&'static str, usize>,
+    /*>>counts*/ what: BTreeMap<&'static str, usize>,
     candidates: BTreeMap<Term, BTreeSet<ReplicaId>>,
     elected: BTreeSet<Term>,
     joint: bool,
 }
 
-/// What must have happened in a run of many seeds, or the runs were too easy.
-const SOMETIMES: [&str; 26] = [
+/// The events that must each occur across many seeds, or the runs were too easy.
+/*>>REQUIRED_EVENTS*/ const SOMETIMES: [&str; 26] = [
     "election",
     "split vote",
     "vote refused: already voted",
@@ -50,12 +50,12 @@ const SOMETIMES: [&str; 26] = [
 ];
 
 impl Seen {
-    fn count(&mut self, what: &'static str) {
-        *self.what.entry(what).or_default() += 1;
+    fn count(&mut self, event: &'static str) {
+        *self.what.entry(event).or_default() += 1;
     }
 
-    pub fn note(&mut self, replica: ReplicaId, why: &Why) {
-        let what = match *why {
+    pub fn note(&mut self, replica: ReplicaId, reason: &Why) {
+        let event = match *reason {
             Why::BecameCandidate { term, .. } => {
                 self.candidates.entry(term).or_default().insert(replica);
                 return;
@@ -97,35 +97,35 @@ impl Seen {
             Why::LeaseEnded { .. } => "lease ended",
             _ => return,
         };
-        self.count(what);
+        self.count(event);
     }
 
-    /// Adds up what several runs have seen.
+    /// Adds the counts of another run.
     fn merge(&mut self, other: Self) {
-        let split = other.candidates.iter().filter(|(term, who)| who.len() > 1 && !other.elected.contains(term));
+        let split = other.candidates.iter().filter(|(term, candidates)| candidates.len() > 1 && !other.elected.contains(term));
         let counted = [
             ("split vote", split.count()),
             ("unsynced write lost", other.unsynced_writes_lost),
             ("snapshot restored at a restart", other.restarts_from_snapshot),
         ];
-        for (what, times) in other.what.into_iter().chain(counted) {
-            *self.what.entry(what).or_default() += times;
+        for (event, times) in other.what.into_iter().chain(counted) {
+            *self.what.entry(event).or_default() += times;
         }
     }
 }
 
-/// Runs these seeds; what was seen, or the first seed that fails and why.
+/// Runs each of `seeds`. Returns the combined coverage, or the first failing seed with its violation.
 fn run(seeds: impl Iterator<Item = u64>, rules: Rules) -> Result<Seen, (u64, String)> {
-    let mut seen = Seen::default();
+    let mut coverage = Seen::default();
     for seed in seeds {
         let mut chaos = Chaos::new(seed, rules);
         chaos.run().map_err(|violation| (seed, violation))?;
-        seen.merge(chaos.seen);
+        coverage.merge(chaos.seen);
     }
-    Ok(seen)
+    Ok(coverage)
 }
 
-/// As many as a run of all tests has time for; in the browser fewer.
+/// The default number of seeds, limited by the time budget of the test suite and lower in the browser.
 const SEEDS: u64 = if cfg!(target_arch = "wasm32") { 100 } else { 2_000 };
 
 fn seeds() -> u64 {
@@ -133,17 +133,17 @@ fn seeds() -> u64 {
 }
 
 #[test]
-fn all_properties_hold_and_every_hardship_occurs() {
+fn all_properties_hold_and_every_required_event_occurs() {
     let result = run(0..seeds(), Rules::ALL);
-    let seen = result.unwrap_or_else(|(seed, violation)| panic!("seed {seed}, {violation}"));
+    let coverage = result.unwrap_or_else(|(seed, violation)| panic!("seed {seed}, {violation}"));
     if seeds() >= 2_000 {
-        let missing: Vec<_> = SOMETIMES.iter().filter(|what| !seen.what.contains_key(*what)).collect();
-        assert!(missing.is_empty(), "{missing:?} never happened: {:?}", seen.what);
-        assert!(seen.what.values().all(|times| *times > 0), "{:?}", seen.what);
+        let missing: Vec<_> = SOMETIMES.iter().filter(|event| !coverage.what.contains_key(*event)).collect();
+        assert!(missing.is_empty(), "{missing:?} never happened: {:?}", coverage.what);
+        assert!(coverage.what.values().all(|times| *times > 0), "{:?}", coverage.what);
     }
 }
 
-/// For a seed that failed.
+/// Reruns the seed in `SWITCHYARD_SEED`, to debug a failure.
 #[cfg(not(target_arch = "wasm32"))]
 #[test]
 fn one_seed() {
@@ -152,7 +152,7 @@ fn one_seed() {
     }
 }
 
-/// Without the rule the same runs find a violation of safety.
+/// Asserts that one of `seeds` violates safety under `rules`, in which a rule is disabled.
 fn assert_needed(rules: Rules, seeds: std::ops::Range<u64>) {
     let first = seeds.start;
     let last = seeds.end;

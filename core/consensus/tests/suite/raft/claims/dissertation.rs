@@ -1,13 +1,12 @@
-//! What the dissertation adds: pre-votes (9.6), the check of the quorum (6.2), stickiness (4.2.3), transfer (3.10),
-//! leases (6.4.1), pipelining (10.2.1).
+//! Tests of the Raft extensions in Ongaro's dissertation, by section: pre-vote (9.6), check-quorum (6.2), leader stickiness (4.2.3), leadership transfer (3.10), leases (6.4.1), pipelining (10.2.1).
 
 use crate::raft::cluster::{Cluster, Message, disk, id};
 use switchyard_consensus::raft::{Params, Reads, Timer, VoteRule, Why};
 use switchyard_consensus::{Change, Index, Proposal, Refusal, Request, RequestId, Response, Role};
 
-/// So many commands, one after the other.
-fn propose(cluster: &mut Cluster, commands: u32) {
-    for command in 0..commands {
+/// Proposes `count` commands to replica 0, one at a time.
+fn propose(cluster: &mut Cluster, count: u32) {
+    for command in 0..count {
         cluster.propose(id(0), command);
     }
 }
@@ -71,7 +70,7 @@ fn check_quorum_a_leader_without_a_quorum_steps_down() {
     }
 }
 
-/// 4.2.3: who hears a leader neither votes nor takes over the term.
+/// 4.2.3: a server that still hears its leader neither grants a vote nor adopts the candidate's term.
 #[test]
 fn stickiness_no_vote_while_a_leader_is_heard() {
     let mut cluster = Cluster::new(3, Params { leader_stickiness: true, ..Params::paper() });
@@ -80,7 +79,7 @@ fn stickiness_no_vote_while_a_leader_is_heard() {
     cluster.settle();
     assert_eq!(cluster.term(id(1)), 1);
     assert_eq!(cluster.role(id(0)), Role::Leader);
-    assert!(cluster.notes.iter().any(|(_, why)| matches!(why, Why::Voted { rule: VoteRule::LeaderAlive, .. })));
+    assert!(cluster.notes.iter().any(|(_, reason)| matches!(reason, Why::Voted { rule: VoteRule::LeaderAlive, .. })));
     // Once the leader is silent for the shortest timeout, votes are given again.
     cluster.fire(id(1), Timer::Stickiness);
     cluster.time_out(id(2));
@@ -88,7 +87,7 @@ fn stickiness_no_vote_while_a_leader_is_heard() {
     assert_eq!(cluster.role(id(2)), Role::Leader);
 }
 
-/// 3.10: the leader brings the target up to date, then tells it to campaign, and stickiness does not stand in the way.
+/// 3.10: the leader brings the target up to date and asks it to campaign, and leader stickiness does not block the election.
 #[test]
 fn transfer_the_target_is_brought_up_to_date_and_leads() {
     let mut cluster = Cluster::new(3, Params::default());
@@ -155,13 +154,12 @@ fn lease_the_leader_answers_alone_while_it_lasts() {
     assert!(cluster.view(id(0)).lease);
 }
 
-/// 6.4.1: the clock assumption, broken. The leader's clock stands still, so that its lease never ends, and it answers a
-/// read that misses what its successor committed.
+/// 6.4.1: a violation of the clock assumption. The leader's clock stops, so its lease never ends, and it answers a read that misses what its successor committed.
 #[test]
 fn lease_a_clock_that_is_too_slow_reads_stale() {
     let mut cluster = Cluster::new(3, leases());
     cluster.elect(id(0));
-    // An election timeout passes on the others, and nothing on the leader.
+    // An election timeout elapses on the followers while no time passes on the leader.
     cluster.fire(id(1), Timer::Stickiness);
     cluster.time_out(id(2));
     cluster.settle_among(&[1, 2]);
@@ -173,7 +171,7 @@ fn lease_a_clock_that_is_too_slow_reads_stale() {
     assert!(violation.starts_with("stale read"), "{violation}");
 }
 
-/// A transfer invites votes at once, so the leader's lease ends with it.
+/// A transfer permits an immediate election, so it ends the leader's lease.
 #[test]
 fn lease_ends_with_a_transfer() {
     let mut cluster = Cluster::new(3, leases());
@@ -195,7 +193,7 @@ fn lease_a_restarted_follower_waits_before_it_votes() {
     assert_eq!(cluster.role(id(2)), Role::Candidate);
 }
 
-/// 10.2.1: entries follow one another without waiting; without pipelining there is one message on the way.
+/// 10.2.1: entries are sent without waiting for replies; without pipelining only one message is in flight.
 #[test]
 fn pipelining_entries_do_not_wait_for_answers() {
     for (pipelining, messages) in [(true, 5), (false, 1)] {
@@ -208,7 +206,7 @@ fn pipelining_entries_do_not_wait_for_answers() {
     }
 }
 
-/// What is on the way is bounded, and so is what one message carries.
+/// Both the number of entries in flight and the number per message are bounded.
 #[test]
 fn pipelining_is_bounded() {
     let params = Params { append_entries_max: 3, in_flight_entries_max: 7, ..Params::paper() };
@@ -225,17 +223,17 @@ fn pipelining_is_bounded() {
     assert_eq!(sizes(&cluster), [1; 7]);
     cluster.lose_everything();
     cluster.fire(id(0), Timer::Heartbeat);
-    let mut most = 0;
+    let mut max_size = 0;
     while !cluster.network.is_empty() {
-        most = most.max(sizes(&cluster).into_iter().max().unwrap_or(0));
+        max_size = max_size.max(sizes(&cluster).into_iter().max().unwrap_or(0));
         let envelope = cluster.network.remove(0);
         cluster.deliver(envelope);
     }
-    assert_eq!(most, 3);
+    assert_eq!(max_size, 3);
     assert_eq!(cluster.commit(id(0)), 21);
 }
 
-/// Messages that overtake one another cost a round, nothing else.
+/// Reordered messages only cost an extra heartbeat round.
 #[test]
 fn pipelining_survives_reordering() {
     let mut cluster = Cluster::new(2, Params::paper());
@@ -250,7 +248,7 @@ fn pipelining_survives_reordering() {
     assert_eq!(cluster.log(id(1)).len(), 7);
 }
 
-/// 10.2.2: commands that come together are one batch: one write, one message a follower, one answer.
+/// 10.2.2: commands that arrive together form one batch: one write, one message per follower, one response.
 #[test]
 fn batching_commands_that_come_together_travel_together() {
     let mut cluster = Cluster::new(3, Params::paper());
@@ -263,13 +261,13 @@ fn batching_commands_that_come_together_travel_together() {
     cluster.settle();
     assert_eq!(cluster.commit(id(0)), 10);
     assert_eq!(cluster.machine(id(0)).done.len(), 9);
-    // The same, each with its own answer.
+    // `ProposeAll` also sends one batch, but responds to each proposal.
     let proposal =
         |serial| Proposal { id: RequestId(80 + u64::from(serial)), stamp: Cluster::stamp(1, serial), command: serial };
     cluster.request(id(0), Request::ProposeAll((10..=12).map(proposal).collect()));
     assert_eq!(cluster.network.len(), 2);
-    for (request, place) in [(90, 11), (91, 12), (92, 13)] {
+    for (request, expected_index) in [(90, 11), (91, 12), (92, 13)] {
         let proposed = cluster.answer(RequestId(request));
-        assert!(matches!(proposed, Some(Response::Proposed { index, .. }) if index == Index(place)), "{proposed:?}");
+        assert!(matches!(proposed, Some(Response::Proposed { index, .. }) if index == Index(expected_index)), "{proposed:?}");
     }
 }

@@ -1,4 +1,4 @@
-//! Terms act as a logical clock.
+//! Tests of section 5.1 of the Raft paper, which the comments quote: terms act as a logical clock.
 
 use crate::raft::cluster::{Cluster, disk, id};
 use switchyard_consensus::Role;
@@ -63,9 +63,9 @@ fn a_stale_request_is_rejected() {
     assert_eq!(cluster.log(id(2)), before);
 }
 
-/// The answer to a stale request says nothing about the present: its sender may lead again by the time it arrives.
+/// The reply to a stale request must be ignored, even if the requester is the leader again by the time it arrives.
 #[test]
-fn the_answer_to_a_stale_append_is_not_taken_for_one_to_a_new_one() {
+fn reply_to_a_stale_append_is_not_mistaken_for_a_current_reply() {
     let mut cluster = Cluster::new(3, Params::paper());
     cluster.elect(id(0));
     for command in 0..5 {
@@ -73,7 +73,7 @@ fn the_answer_to_a_stale_append_is_not_taken_for_one_to_a_new_one() {
     }
     let late = cluster.network.pop().expect("the last append to the last replica");
     cluster.lose_everything();
-    // The others elect one that has none of it, whose log replaces it; then the first leads again.
+    // Replica 1, which has none of these entries, is elected and overwrites them. Then replica 0 leads again.
     cluster.time_out(id(1));
     cluster.settle();
     cluster.elect(id(0));

@@ -1,4 +1,4 @@
-//! Leader election.
+//! Tests of section 5.2 of the Raft paper, which the comments quote: leader election.
 
 use crate::raft::cluster::{Cluster, Message, disk, id, set};
 use switchyard_base::clock::Duration;
@@ -64,7 +64,7 @@ fn the_first_candidate_gets_the_vote() {
     cluster.time_out(id(0));
     cluster.time_out(id(1));
     cluster.settle_if(|envelope| envelope.to != id(0) && envelope.to != id(1));
-    let rules = cluster.notes.iter().filter_map(|(voter, why)| match why {
+    let rules = cluster.notes.iter().filter_map(|(voter, reason)| match reason {
         Why::Voted { candidate, granted, rule, .. } if *voter == id(2) => Some((*candidate, *granted, *rule)),
         _ => None,
     });
@@ -148,7 +148,7 @@ fn a_split_vote_elects_nobody_and_is_followed_by_another_election() {
     let mut cluster = Cluster::new(4, Params::paper());
     cluster.time_out(id(0));
     cluster.time_out(id(1));
-    // Each gets one of the other two votes.
+    // Each candidate gets one of the other two votes.
     cluster.settle_if(|envelope| (envelope.from.0 + envelope.to.0) % 2 == 0);
     assert_eq!(cluster.leader(), None);
     assert!(cluster.ids().all(|id| cluster.term(id) == 1));
@@ -170,7 +170,7 @@ fn election_timeouts_are_drawn_from_an_interval_and_drawn_again_for_each_electio
     }
 }
 
-/// "This allows a leader [...] to send heartbeats"; who leads does not wait for a leader.
+/// "This allows a leader [...] to send heartbeats"; a leader needs no election timeout itself.
 #[test]
 fn a_leader_has_no_election_timer() {
     let mut cluster = Cluster::new(1, Params::paper());

@@ -1,4 +1,4 @@
-//! Log replication.
+//! Tests of section 5.3 of the Raft paper, which the comments quote: log replication.
 
 use crate::raft::cluster::{Cluster, Message, disk, id};
 use switchyard_consensus::Role;
@@ -57,7 +57,7 @@ fn the_leader_retries_until_a_follower_has_everything() {
 
 /// "This also commits all preceding entries in the leader's log, including entries created by previous leaders."
 #[test]
-fn a_commit_takes_what_is_before_with_it() {
+fn committing_an_entry_commits_all_earlier_entries() {
     let mut cluster = Cluster::with_disks(vec![disk(2, &[1, 2, 2]), disk(2, &[1]), disk(2, &[1])], Params::paper());
     cluster.time_out(id(0));
     cluster.settle();
@@ -67,13 +67,13 @@ fn a_commit_takes_what_is_before_with_it() {
 
 /// "If the follower does not find an entry in its log with the same index and term, then it refuses the new entries."
 #[test]
-fn the_consistency_check_refuses_what_does_not_follow() {
+fn consistency_check_rejects_an_append_without_a_matching_previous_entry() {
     for (follower, rule) in [(vec![1], AppendRule::LogTooShort), (vec![1, 1, 1], AppendRule::TermDiffers)] {
         let disks = vec![disk(2, &[1, 2, 2]), disk(2, &follower), disk(2, &[])];
         let mut cluster = Cluster::with_disks(disks, Params::paper());
         cluster.time_out(id(0));
         cluster.settle();
-        let refused = cluster.notes.iter().find_map(|(replica, why)| match why {
+        let refused = cluster.notes.iter().find_map(|(replica, reason)| match reason {
             Why::AppendRejected { rule, prev_log_index, .. } if *replica == id(1) => Some((*rule, prev_log_index.0)),
             _ => None,
         });
@@ -101,7 +101,7 @@ fn figure_7_every_follower_comes_to_the_leaders_log() {
         cluster.time_out(id(0));
         cluster.settle();
         // (a), (b), (e) and (f) are enough for a majority; (c) and (d) have better logs and refuse.
-        let refused = cluster.notes.iter().filter(|(_, why)| matches!(why, Why::Voted { granted: false, .. })).count();
+        let refused = cluster.notes.iter().filter(|(_, reason)| matches!(reason, Why::Voted { granted: false, .. })).count();
         assert_eq!(cluster.role(id(0)), Role::Leader);
         assert_eq!(cluster.term(id(0)), 8);
         assert_eq!(refused, 2);
@@ -114,7 +114,7 @@ fn figure_7_every_follower_comes_to_the_leaders_log() {
 /// "When rejecting an AppendEntries request, the follower can include the term of the conflicting entry [...] one
 /// AppendEntries RPC will be required for each term with conflicting entries, rather than one RPC per entry."
 #[test]
-fn fast_backtracking_takes_a_message_a_term_instead_of_an_entry() {
+fn fast_backtracking_needs_one_message_per_term_instead_of_per_entry() {
     let rejections = |fast_backtracking| {
         let follower: Vec<u64> = [vec![1], vec![2; 10], vec![3; 10], vec![4; 10]].concat();
         let leader: Vec<u64> = [vec![1], vec![5; 30]].concat();
@@ -123,8 +123,8 @@ fn fast_backtracking_takes_a_message_a_term_instead_of_an_entry() {
         cluster.time_out(id(0));
         cluster.settle();
         assert_eq!(cluster.log(id(1)), cluster.log(id(0)));
-        let from_1 = |(replica, why): &&_| *replica == id(1) && matches!(why, Why::AppendRejected { .. });
-        cluster.notes.iter().filter(from_1).count()
+        let is_rejection_by_follower = |(replica, reason): &&_| *replica == id(1) && matches!(reason, Why::AppendRejected { .. });
+        cluster.notes.iter().filter(is_rejection_by_follower).count()
     };
     assert_eq!(rejections(false), 30);
     assert!(rejections(true) <= 3, "{}", rejections(true));

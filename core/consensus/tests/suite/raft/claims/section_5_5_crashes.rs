@@ -1,4 +1,4 @@
-//! Follower and candidate crashes.
+//! Tests of section 5.5 of the Raft paper, which the comments quote: follower and candidate crashes.
 
 use crate::raft::cluster::{Cluster, id};
 use switchyard_consensus::Role;
@@ -42,7 +42,7 @@ fn a_follower_that_stored_and_did_not_answer_is_asked_again() {
     assert_eq!(cluster.log(id(1)), vec![1, 1]);
 }
 
-/// Figure 2: what is volatile is gone, what is persistent stays.
+/// Figure 2: a crash loses the volatile state and keeps the persistent state.
 #[test]
 fn a_crash_keeps_term_vote_and_log_and_nothing_else() {
     let mut cluster = Cluster::new(3, Params::paper());
@@ -62,7 +62,7 @@ fn a_crash_keeps_term_vote_and_log_and_nothing_else() {
     assert_eq!(after.last_applied.0, 0);
 }
 
-/// What was written and not yet durable is lost, and was never acknowledged.
+/// A write that is not yet durable is lost in a crash, and was never acknowledged.
 #[test]
 fn a_write_that_is_lost_was_never_acknowledged() {
     let mut cluster = Cluster::new(3, Params::paper());

@@ -1,4 +1,4 @@
-//! Cluster membership changes. Joint consensus is the paper's; one server at a time is section 4.1 of the dissertation.
+//! Tests of section 6 of the Raft paper, which the comments quote: membership changes by joint consensus. Single-server changes are from section 4.1 of Ongaro's dissertation.
 
 use crate::raft::cluster::{Cluster, disk, id, set};
 use switchyard_base::ids::ReplicaId;
@@ -7,10 +7,10 @@ use switchyard_consensus::{
     Change, Entries, Entry, Index, Membership, Payload, Refusal, ReplicaSet, Response, Role, Term,
 };
 
-/// Three voters with a leader, and `more` that are no members.
-fn grown(more: usize, params: Params) -> Cluster {
+/// Returns a cluster of three voters led by replica 0, plus `spares` replicas that are not members.
+/*>>cluster_with_spares*/ fn grown(spares: usize, params: Params) -> Cluster {
     let mut cluster = Cluster::new(3, params);
-    for _ in 0..more {
+    for _ in 0..spares {
         cluster.add_node();
     }
     cluster.elect(id(0));
@@ -49,19 +49,19 @@ fn a_configuration_counts_from_when_it_is_in_the_log() {
 /// configurations."
 #[test]
 fn joint_consensus_commits_by_both_majorities() {
-    for (hears, commits) in [(vec![0, 1, 2], false), (vec![0, 2, 3, 4], true), (vec![0, 3, 4], false)] {
+    for (connected, commits) in [(vec![0, 1, 2], false), (vec![0, 2, 3, 4], true), (vec![0, 3, 4], false)] {
         let mut cluster = grown(2, Params::paper());
         let before = cluster.commit(id(0));
         cluster.change(id(0), joint(&[2, 3, 4]));
         for _ in 0..4 {
-            cluster.settle_among(&hears);
+            cluster.settle_among(&connected);
             cluster.fire(id(0), Timer::Heartbeat);
         }
-        assert_eq!(cluster.commit(id(0)) > before, commits, "{hears:?}");
+        assert_eq!(cluster.commit(id(0)) > before, commits, "{connected:?}");
     }
 }
 
-/// The same for elections: with C-old,new in its log, a candidate needs both.
+/// A candidate with C-old,new in its log needs a majority of both configurations.
 #[test]
 fn joint_consensus_elects_by_both_majorities() {
     let membership = Membership { voters: set(&[2, 3, 4]), outgoing: set(&[0, 1, 2]), learners: ReplicaSet::EMPTY };
@@ -130,7 +130,7 @@ fn a_leader_outside_the_new_configuration_leads_until_it_is_committed() {
     cluster.change(id(0), Change::Remove(id(0)));
     assert_eq!(cluster.role(id(0)), Role::Leader);
     let before = cluster.commit(id(0));
-    // Of the two voters left one is not a majority, though with the leader it would be two of three.
+    // One of the two remaining voters is not a majority, although with the leader it would be two of three.
     cluster.settle_among(&[0, 1]);
     assert_eq!(cluster.commit(id(0)), before);
     assert_eq!(cluster.role(id(0)), Role::Leader);
@@ -151,7 +151,7 @@ fn a_removed_server_disturbs_nobody() {
     for leader_stickiness in [true, false] {
         let mut cluster = grown(0, Params { leader_stickiness, ..Params::paper() });
         cluster.change(id(0), Change::Remove(id(2)));
-        // It never hears that it was removed.
+        // Replica 2 never learns that it was removed.
         cluster.settle_among(&[0, 1]);
         heartbeat(&mut cluster, id(0));
         cluster.time_out(id(2));
@@ -209,14 +209,14 @@ fn a_server_outside_its_latest_configuration_still_campaigns_until_that_is_commi
     cluster.time_out(id(0));
     cluster.settle();
     heartbeat(&mut cluster, id(0));
-    // It led until C-new was committed, and is of no more use.
+    // Replica 0 led until C-new was committed, and then stepped down for good.
     assert_eq!(cluster.leader(), None);
     assert_eq!(cluster.commit(id(3)), 4);
     cluster.time_out(id(0));
     assert_eq!(cluster.role(id(0)), Role::Follower);
 }
 
-/// A configuration that is cut off the log stops counting.
+/// A configuration that is truncated from the log no longer applies.
 #[test]
 fn a_configuration_that_is_overwritten_is_reverted() {
     let mut cluster = grown(2, Params::paper());
@@ -230,7 +230,7 @@ fn a_configuration_that_is_overwritten_is_reverted() {
     let view = cluster.view(id(0));
     assert_eq!(view.membership.voters, set(&[0, 1, 2]));
     assert!(!view.membership.is_joint());
-    assert!(cluster.notes.iter().any(|(_, why)| matches!(why, Why::MembershipReverted { .. })));
+    assert!(cluster.notes.iter().any(|(_, reason)| matches!(reason, Why::MembershipReverted { .. })));
 }
 
 /// Changes that make no sense are refused.

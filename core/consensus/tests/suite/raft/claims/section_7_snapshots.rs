@@ -1,15 +1,15 @@
-//! Log compaction.
+//! Tests of section 7 of the Raft paper, which the comments quote: log compaction.
 
 use crate::raft::cluster::{Cluster, Message, SNAPSHOT_BYTES, disk, id};
 use switchyard_consensus::raft::{Params, Timer, Why};
 use switchyard_consensus::{Change, Flow, Index, Role, Term};
 
-fn snapshots(every: u64) -> Params {
-    Params { snapshot_entries: every, snapshot_chunk_bytes: 30, ..Params::paper() }
+/*>>snapshot_params*/ fn snapshots(interval: u64) -> Params {
+    Params { snapshot_entries: interval, snapshot_chunk_bytes: 30, ..Params::paper() }
 }
 
-/// A leader with this many commands committed, while the last replica is down.
-fn busy(commands: u32, params: Params) -> Cluster {
+/// Returns a cluster whose leader has committed `commands` commands while replica 2 is down.
+/*>>cluster_with_commits*/ fn busy(commands: u32, params: Params) -> Cluster {
     let mut cluster = Cluster::new(3, params);
     cluster.elect(id(0));
     cluster.crash(id(2), 0);
@@ -25,7 +25,7 @@ fn busy(commands: u32, params: Params) -> Cluster {
 /// "The entire current system state is written to a snapshot on stable storage, then the entire log up to that point is
 /// discarded"; "each server takes snapshots independently".
 #[test]
-fn a_snapshot_takes_the_place_of_the_log() {
+fn snapshot_replaces_the_log_prefix() {
     let cluster = busy(25, snapshots(10));
     for replica in [id(0), id(1)] {
         let view = cluster.view(replica);
@@ -59,7 +59,7 @@ fn a_lagging_follower_gets_the_snapshot_in_chunks() {
         cluster.fire(id(0), Timer::Heartbeat);
         cluster.settle();
     }
-    let offsets = cluster.notes.iter().filter_map(|(_, why)| match why {
+    let offsets = cluster.notes.iter().filter_map(|(_, reason)| match reason {
         Why::SnapshotSent { peer, offset, length, .. } if *peer == id(2) => Some((*offset, *length)),
         _ => None,
     });
@@ -84,8 +84,8 @@ fn chunks_may_be_lost_doubled_and_late() {
                 cluster.deliver(envelope);
             }
             if fate == 3 {
-                let place = late.len() / 2;
-                cluster.deliver(late[place].clone());
+                let replayed_index = late.len() / 2;
+                cluster.deliver(late[replayed_index].clone());
             }
         }
     }
@@ -108,19 +108,19 @@ fn entries_after_the_snapshot_are_retained() {
         state: Some((std::sync::Arc::new(cluster.machine(id(0)).clone()), SNAPSHOT_BYTES)),
         round: 0,
     };
-    for (log, kept) in [(vec![1; 12], 2), (vec![1; 5], 0), ([vec![1; 8], vec![0; 4]].concat(), 0)] {
+    for (log, retained) in [(vec![1; 12], 2), (vec![1; 5], 0), ([vec![1; 8], vec![0; 4]].concat(), 0)] {
         let mut other = Cluster::with_disks(vec![disk(1, &[]), disk(1, &log)], snapshots(0));
-        // The state is of another cluster: only the log is looked at.
+        // The snapshot's state comes from another cluster, so only the log is checked.
         other.deliver(crate::raft::cluster::Envelope { from: id(0), to: id(1), message: snapshot.clone() });
         let view = other.view(id(1));
         assert_eq!(view.snapshot, Some((Index(10), Term(1))));
         assert_eq!(view.commit_index, Index(10));
-        assert_eq!(other.log(id(1)).len(), kept, "{log:?}");
+        assert_eq!(other.log(id(1)).len(), retained, "{log:?}");
     }
     cluster.settle();
 }
 
-/// A snapshot of what is committed already changes nothing (retransmission, or a mistake).
+/// A snapshot of already committed entries, retransmitted or sent by mistake, changes nothing.
 #[test]
 fn an_old_snapshot_is_ignored() {
     let mut cluster = busy(25, snapshots(10));
@@ -139,10 +139,10 @@ fn an_old_snapshot_is_ignored() {
     let before = cluster.view(id(2));
     pieces.into_iter().for_each(|piece| cluster.deliver(piece));
     assert_eq!(cluster.view(id(2)), before);
-    assert!(cluster.notes.iter().any(|(_, why)| matches!(why, Why::SnapshotIgnored { .. })));
+    assert!(cluster.notes.iter().any(|(_, reason)| matches!(reason, Why::SnapshotIgnored { .. })));
 }
 
-/// A restart goes on from the snapshot: what is in it was committed.
+/// A restarted replica resumes from its snapshot, whose entries are known to be committed.
 #[test]
 fn a_restart_goes_on_from_the_snapshot() {
     let mut cluster = busy(25, snapshots(10));
@@ -180,7 +180,7 @@ fn a_snapshot_has_the_members() {
     assert_eq!(cluster.view(new).membership, cluster.view(id(0)).membership);
 }
 
-/// Entries kept after a snapshot spare followers that are only a little behind the whole of it.
+/// Keeping entries that a snapshot covers lets a slightly lagging follower catch up without the snapshot.
 #[test]
 fn trailing_entries_spare_a_snapshot() {
     for (trailing_entries, sent) in [(0, true), (30, false)] {

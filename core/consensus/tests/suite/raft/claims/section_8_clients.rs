@@ -1,13 +1,12 @@
-//! Client interaction.
+//! Tests of section 8 of the Raft paper, which the comments quote: client interaction.
 
 use crate::raft::cluster::{Cluster, disk, id};
 use switchyard_consensus::raft::{Message, Params, Timer};
 use switchyard_consensus::{Index, Refusal, Response, Role, Term};
 
-/// "Raft handles this by having each leader commit a blank no-op entry into the log at the start of its term": from then on it
-/// knows all that is committed, and decides.
+/// "Raft handles this by having each leader commit a blank no-op entry into the log at the start of its term": from then on the leader knows all committed entries, and emits `Effect::Lead`.
 #[test]
-fn a_leader_decides_once_an_entry_of_its_term_is_committed() {
+fn leader_is_ready_once_an_entry_of_its_term_is_committed() {
     let mut cluster = Cluster::with_disks(vec![disk(1, &[1]), disk(1, &[1]), disk(1, &[1])], Params::paper());
     cluster.time_out(id(0));
     cluster.settle_if(|envelope| !matches!(envelope.message, Message::AppendEntries { .. }));
@@ -38,14 +37,14 @@ fn a_retried_command_is_executed_once() {
     cluster.elect(id(0));
     cluster.propose_as(id(0), Cluster::stamp(1, 1), 11);
     cluster.settle();
-    // The leader fails before it answers; the client asks the next.
+    // The leader fails before it answers, so the client retries with the next leader.
     cluster.crash(id(0), 0);
     cluster.time_out(id(1));
     cluster.settle();
     cluster.propose_as(id(1), Cluster::stamp(1, 1), 11);
     cluster.propose_as(id(1), Cluster::stamp(1, 2), 12);
     cluster.settle();
-    // The checker would have seen it taking effect twice.
+    // The checker would have reported a command that took effect twice.
     assert_eq!(cluster.machine(id(1)).applied, Index(5));
     assert_eq!(cluster.machine(id(1)).done.iter().copied().collect::<Vec<_>>(), [11, 12]);
 }
@@ -78,7 +77,7 @@ fn a_read_is_answered_after_a_round_of_heartbeats() {
     }
 }
 
-/// The round has to be sent after the read was asked: an answer to an earlier one says nothing.
+/// Only a heartbeat round sent after the read arrived can confirm it.
 #[test]
 fn an_earlier_round_does_not_confirm_a_read() {
     let mut cluster = Cluster::new(3, Params::paper());
@@ -126,7 +125,7 @@ fn a_read_waits_until_something_is_committed_in_the_term() {
     assert_eq!(cluster.answer(read), Some(Response::ReadAt { id: read, index: Index(3) }));
 }
 
-/// Dissertation section 6.4: followers can help; they ask the leader for its read index and wait until they are there.
+/// Dissertation section 6.4: a follower can serve a read by asking the leader for its read index and waiting until it has applied that index.
 #[test]
 fn a_follower_reads_at_the_leaders_index() {
     let mut cluster = Cluster::new(3, Params::paper());
