@@ -1,17 +1,17 @@
-//! A pen that remembers where text stands, so that a label can ask for a free place.
+//! A drawing surface that tracks occupied areas, so that labels can be placed without overlapping.
 
 use crate::svg::{Area, Colour, ColourScheme, Element, Font, Style, SvgBuilder, TextStyle};
 use crate::{Severity, Stop, Theme};
 use std::ops::{Deref, DerefMut};
 
 impl Colour {
-    /// For values and kinds of messages. `Class2` is left out: it is too near the red of a violation.
-    pub(crate) fn value(number: usize) -> Self {
+    /// Returns the colour for the `number`th distinct value or message kind. `Class2` is skipped, because it is too close to the red of a violation.
+    /*>>categorical*/ pub(crate) fn value(number: usize) -> Self {
         [Self::Class0, Self::Class1, Self::Class3, Self::Class5, Self::Class4, Self::Class6][number % 6]
     }
 
-    pub(crate) fn of(tone: Severity) -> Self {
-        match tone {
+    /*>>for_severity*/ pub(crate) fn of(severity: Severity) -> Self {
+        match severity {
             Severity::Plain => Self::Soft,
             Severity::Good => Self::Good,
             Severity::Fault => Self::Class1,
@@ -20,10 +20,10 @@ impl Colour {
     }
 }
 
-/// A pen, and the areas that labels keep off.
+/// An [`SvgBuilder`] together with the areas that labels must avoid.
 pub(crate) struct Canvas {
-    pen: SvgBuilder,
-    /// What is behind the picture.
+    /*>>svg*/ pen: SvgBuilder,
+    /// The colour behind the picture.
     background: Colour,
     pub width: f64,
     occupied: Vec<Area>,
@@ -35,7 +35,7 @@ impl Canvas {
             Theme::Page => Colour::variable,
             Theme::Light => ColourScheme::Light.paint(),
             Theme::Dark => ColourScheme::Dark.paint(),
-            // Values are told apart by their colours, on paper too.
+            // Colours distinguish the values, so they are kept in print too.
             Theme::Print => |colour| match colour {
                 Colour::Ground | Colour::Text | Colour::Soft | Colour::Line => colour.hex(ColourScheme::Print),
                 _ => colour.hex(ColourScheme::Light),
@@ -45,56 +45,56 @@ impl Canvas {
         Self { pen: SvgBuilder::painting(paint), background, width, occupied: Vec::new() }
     }
 
-    /// What was drawn, as XML.
-    pub fn written(mut self) -> String {
+    /// Returns the drawn elements as XML.
+    /*>>into_xml*/ pub fn written(mut self) -> String {
         let mut out = String::new();
         self.pen.take().iter().for_each(|element| element.write(&mut out));
         out
     }
 
-    pub fn circle(&mut self, (x, y): (f64, f64), radius: f64, look: Style) {
-        self.pen.circle(x, y, radius, look);
+    pub fn circle(&mut self, (x, y): (f64, f64), radius: f64, style: Style) {
+        self.pen.circle(x, y, radius, style);
     }
 
-    /// A text that begins at `x`, and has its middle at the height `y`.
+    /// Draws `text` starting at `x` and vertically centred on `y`.
     pub fn text(&mut self, (x, y): (f64, f64), font: Font, colour: Colour, text: &str) {
         self.take(Area::new(x, y - font.size * 0.6, font.width(text), font.size * 1.2));
         self.pen.text(x, baseline(y, font), kind(font, colour), text);
     }
 
-    /// A text around a point.
-    pub fn centred(&mut self, (x, y): (f64, f64), font: Font, colour: Colour, text: &str) {
+    /// Draws `text` centred on `(x, y)`.
+    /*>>centred_text*/ pub fn centred(&mut self, (x, y): (f64, f64), font: Font, colour: Colour, text: &str) {
         self.take(Area::around((x, y), font.width(text), font.size * 1.2));
         self.pen.text(x, baseline(y, font), kind(font, colour).middle(), text);
     }
 
-    /// A text at the first of `places` that is free, moved sideways into the picture. It is left out if none is.
-    pub fn label(&mut self, places: &[(f64, f64)], font: Font, colour: Colour, text: &str) -> bool {
-        let Some(area) = self.find_free_area(places, font, text) else { return false };
+    /// Draws `text` at the first free position of `candidates`, shifted sideways to fit the picture. Returns `false` and draws nothing if none is free.
+    pub fn label(&mut self, candidates: &[(f64, f64)], font: Font, colour: Colour, text: &str) -> bool {
+        let Some(area) = self.find_free_area(candidates, font, text) else { return false };
         self.centred(area.middle(), font, colour, text);
         true
     }
 
-    /// The same over lines, which it hides.
-    pub fn tag(&mut self, places: &[(f64, f64)], font: Font, colour: Colour, text: &str) -> bool {
-        let Some(area) = self.find_free_area(places, font, text) else { return false };
+    /// Draws a label like [`Self::label`], on a background box that covers the lines beneath it.
+    /*>>boxed_label*/ pub fn tag(&mut self, candidates: &[(f64, f64)], font: Font, colour: Colour, text: &str) -> bool {
+        let Some(area) = self.find_free_area(candidates, font, text) else { return false };
         self.pen.rect(area, 3.0, Style::fill(self.background).opacity(0.9));
         self.centred(area.middle(), font, colour, text);
         self.take(area);
         true
     }
 
-    /// The same among lines, which it hides only close to its letters.
-    pub fn haloed(&mut self, places: &[(f64, f64)], font: Font, colour: Colour, text: &str) -> bool {
-        let Some(area) = self.find_free_area(places, font, text) else { return false };
+    /// Draws a label like [`Self::label`], with a halo that hides lines only close to the glyphs.
+    /*>>haloed_label*/ pub fn haloed(&mut self, candidates: &[(f64, f64)], font: Font, colour: Colour, text: &str) -> bool {
+        let Some(area) = self.find_free_area(candidates, font, text) else { return false };
         let (x, y) = area.middle();
         self.pen.haloed((x, baseline(y, font)), kind(font, colour).middle(), self.background, text);
         self.take(area);
         true
     }
 
-    /// Keeps labels off an area.
-    pub fn take(&mut self, area: Area) {
+    /// Marks `area` as occupied, so that labels avoid it.
+    /*>>reserve*/ pub fn take(&mut self, area: Area) {
         self.occupied.push(area);
     }
 
@@ -102,27 +102,27 @@ impl Canvas {
         !self.occupied.iter().any(|taken| taken.meets(area))
     }
 
-    /// What `draw` draws, as the element of a stop.
-    pub fn stop(&mut self, stop: &Stop, draw: impl FnOnce(&mut Self)) {
+    /// Wraps the output of `draw` in the SVG group for the keyboard-focusable `stop`.
+    /*>>focus_group*/ pub fn stop(&mut self, stop: &Stop, draw: impl FnOnce(&mut Self)) {
         let first = self.count();
         let children = vec![Element::saying("title", &stop.sentence)];
         draw(self);
         self.gather(first, Element { children, ..Element::new("g").with("data-stop", stop.id.to_string()) });
     }
 
-    /// What `draw` draws, under a name by which a page or a test finds it.
-    pub fn part(&mut self, name: &str, draw: impl FnOnce(&mut Self)) {
+    /// Wraps the output of `draw` in an SVG group with `data-part` set to `name`, by which a page or a test finds it.
+    /*>>named_group*/ pub fn part(&mut self, name: &str, draw: impl FnOnce(&mut Self)) {
         let first = self.count();
         draw(self);
         self.gather(first, Element::new("g").with("data-part", name));
     }
 
-    fn find_free_area(&self, places: &[(f64, f64)], font: Font, text: &str) -> Option<Area> {
+    fn find_free_area(&self, candidates: &[(f64, f64)], font: Font, text: &str) -> Option<Area> {
         let width = font.width(text) + 4.0;
-        let inside = |&(x, y): &(f64, f64)| {
+        let clamped_area = |&(x, y): &(f64, f64)| {
             Area::around((x.min(self.width - width / 2.0).max(width / 2.0), y), width, font.size * 1.2)
         };
-        places.iter().map(inside).find(|area| !text.is_empty() && width <= self.width && self.is_free(*area))
+        candidates.iter().map(clamped_area).find(|area| !text.is_empty() && width <= self.width && self.is_free(*area))
     }
 }
 
@@ -140,7 +140,7 @@ impl DerefMut for Canvas {
     }
 }
 
-fn kind(font: Font, colour: Colour) -> TextStyle {
+/*>>text_style*/ fn kind(font: Font, colour: Colour) -> TextStyle {
     TextStyle { bold: font.bold, ..TextStyle::new(font.size, colour) }
 }
 

@@ -13,37 +13,37 @@ use switchyard_history::verdict::Caveat;
 use switchyard_history::{Consistency, Criterion, Holds, Outcome, Verdict};
 use switchyard_text::{capitalised, count, translate};
 
-/// What a recording shows, in one language.
+/// The explanation of a recording's verdict, in one language.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Caption {
-    /// None when nothing was checked, or the checker cannot tell.
+    /// Whether the checked property holds; `None` if nothing was checked or the checker cannot decide.
     pub holds: Option<bool>,
-    /// The verdict and its plainest reason.
+    /// The verdict and its most direct reason.
     pub headline: String,
-    /// What the headline rests on.
+    /// The evidence for the headline.
     pub summary: String,
     /// Questions, each with its answer.
     pub reasons: Vec<(String, String)>,
-    /// Sentences about the whole.
+    /// General statements about the recording.
     pub facts: Vec<String>,
 }
 
-/// A violation that the recording itself reports leads; the history's verdict is then one of the facts.
-pub(crate) fn of_recording(recording: &Recording, judged: Option<Caption>, language: Language) -> Caption {
-    let mut story = match (&recording.broken, judged) {
-        (Some(broken), judged) => {
-            let moment = TimeFormat::of(recording, language).moment(broken.at);
-            let summary = translate!(language, "The violation occurs at {moment}.", "性质在 {moment} 被违反。");
-            let (reasons, facts) = judged.map_or_else(Default::default, |story| {
-                (story.reasons, [story.headline].into_iter().chain(story.facts).collect::<Vec<_>>())
+/// Builds the caption of a recording. A violation that the recording itself reports becomes the headline, and the headline of `history_caption` then becomes one of the facts.
+/*>>from_recording*/ pub(crate) fn of_recording(recording: &Recording, history_caption: Option<Caption>, language: Language) -> Caption {
+    let mut caption = match (&recording.broken, history_caption) {
+        (Some(violation), history_caption) => {
+            let time = TimeFormat::of(recording, language).moment(violation.at);
+            let summary = translate!(language, "The violation occurs at {time}.", "性质在 {time} 被违反。");
+            let (reasons, facts) = history_caption.map_or_else(Default::default, |caption| {
+                (caption.reasons, [caption.headline].into_iter().chain(caption.facts).collect::<Vec<_>>())
             });
             let facts = facts
                 .into_iter()
                 .chain((!recording.lanes.is_empty()).then(|| message_summary(recording, language)))
                 .collect();
-            Caption { holds: Some(false), headline: broken.text.of(language).to_owned(), summary, reasons, facts }
+            Caption { holds: Some(false), headline: violation.text.of(language).to_owned(), summary, reasons, facts }
         }
-        (None, Some(story)) => story,
+        (None, Some(caption)) => caption,
         (None, None) if recording.lanes.is_empty() => Caption {
             headline: translate!(language, "Nothing was recorded.", "没有任何记录。"),
             ..Caption::default()
@@ -60,108 +60,108 @@ pub(crate) fn of_recording(recording: &Recording, judged: Option<Caption>, langu
             Caption { headline: message_summary(recording, language), summary, ..Caption::default() }
         }
     };
-    story.facts.splice(0..0, recording.facts.iter().map(|fact| fact.of(language).to_owned()));
-    story
+    caption.facts.splice(0..0, recording.facts.iter().map(|fact| fact.of(language).to_owned()));
+    caption
 }
 
-/// The story of a history alone.
-pub(crate) fn of_verdict(words: &Labels, criterion: Criterion, verdict: &Verdict) -> Caption {
-    let language = words.language;
+/// Builds the caption for the verdict on a history.
+/*>>from_verdict*/ pub(crate) fn of_verdict(labels: &Labels, criterion: Criterion, verdict: &Verdict) -> Caption {
+    let language = labels.language;
     let consistency = criterion.consistency();
     let (name, sentence) = definition_of(criterion);
     let name = name.of(language);
-    let called = criterion.words().1;
+    let adjective = criterion.words().1;
     // Most models have an adjective in English; the others are satisfied or violated.
-    let has_adjective = !matches!(consistency, Consistency::Session([_, ..])) && !called.ends_with("memory");
-    let not = if has_adjective {
-        translate!(language, "Not {called}", "不满足{name}")
+    let has_adjective = !matches!(consistency, Consistency::Session([_, ..])) && !adjective.ends_with("memory");
+    let negation = if has_adjective {
+        translate!(language, "Not {adjective}", "不满足{name}")
     } else {
         translate!(language, "{name} is violated", "不满足{name}")
     };
-    let not =
-        if consistency == Consistency::Fencing { translate!(language, "Not fenced", "防护失效") } else { not };
-    let mut story = Caption { summary: sentence.of(language).to_owned(), ..Caption::default() };
-    let mut because = None;
-    if let Some(misfit) = &verdict.misfit {
-        because = Some(mismatch::headline(words, misfit));
-        story.summary = mismatch::summary(words, consistency, verdict);
-        story.reasons = mismatch::reasons(words, consistency, misfit);
+    let negation =
+        if consistency == Consistency::Fencing { translate!(language, "Not fenced", "防护失效") } else { negation };
+    let mut caption = Caption { summary: sentence.of(language).to_owned(), ..Caption::default() };
+    let mut cause = None;
+    if let Some(mismatch) = &verdict.misfit {
+        cause = Some(mismatch::headline(labels, mismatch));
+        caption.summary = mismatch::summary(labels, consistency, verdict);
+        caption.reasons = mismatch::reasons(labels, consistency, mismatch);
     }
     for finding in findings::distinct(&verdict.findings) {
-        because.get_or_insert_with(|| findings::headline(words, finding));
-        story.reasons.extend(findings::reasons(words, finding));
+        cause.get_or_insert_with(|| findings::headline(labels, finding));
+        caption.reasons.extend(findings::reasons(labels, finding));
     }
-    story.headline = match (verdict.holds, because) {
+    caption.headline = match (verdict.holds, cause) {
         (Holds::Yes, _) if consistency == Consistency::Fencing => translate!(language, "Fenced.", "防护有效。"),
-        (Holds::Yes, _) if has_adjective => capitalised(&translate!(language, "{called}.", "满足{name}。")),
+        (Holds::Yes, _) if has_adjective => capitalised(&translate!(language, "{adjective}.", "满足{name}。")),
         (Holds::Yes, _) => translate!(language, "{name} is satisfied.", "满足{name}。"),
         (Holds::Unknown, _) => translate!(language, "{name}: the checker cannot tell.", "{name}：检查器无法判定。"),
-        (Holds::No, Some(because)) => translate!(language, "{not}: {because}.", "{not}：{because}。"),
-        (Holds::No, None) => translate!(language, "{not}.", "{not}。"),
+        (Holds::No, Some(cause)) => translate!(language, "{negation}: {cause}.", "{negation}：{cause}。"),
+        (Holds::No, None) => translate!(language, "{negation}.", "{negation}。"),
     };
-    story.holds = (verdict.holds != Holds::Unknown).then_some(verdict.holds == Holds::Yes);
+    caption.holds = (verdict.holds != Holds::Unknown).then_some(verdict.holds == Holds::Yes);
     if let (Holds::Yes, length @ 2..) = (verdict.holds, verdict.order.len()) {
-        story.summary = translate!(
+        caption.summary = translate!(
             language,
             "One order of {length} operations explains every answer.",
             "{length} 个操作可排成一个顺序，解释所有应答。"
         );
     }
-    story.facts = facts(words, consistency, verdict);
-    story
+    caption.facts = facts(labels, consistency, verdict);
+    caption
 }
 
-fn facts(words: &Labels, consistency: Consistency, verdict: &Verdict) -> Vec<String> {
-    let language = words.language;
-    let is_timeless = matches!(consistency, Consistency::Isolation(_)) && verdict.holds == Holds::Yes;
-    let timeless = is_timeless.then(|| {
+fn facts(labels: &Labels, consistency: Consistency, verdict: &Verdict) -> Vec<String> {
+    let language = labels.language;
+    let ignores_real_time = matches!(consistency, Consistency::Isolation(_)) && verdict.holds == Holds::Yes;
+    let real_time_note = ignores_real_time.then(|| {
         translate!(
             language,
             "Real time is left out, so a read may be stale. Strict serializability includes it.",
             "这里不考虑真实时间，因此读到的值可能已经过期；严格可串行化则会考虑。"
         )
     });
-    let uncompared = (consistency == Consistency::EVENTUAL && verdict.holds == Holds::Unknown).then(|| {
+    let convergence_note = (consistency == Consistency::EVENTUAL && verdict.holds == Holds::Unknown).then(|| {
         translate!(
             language,
             "A history does not show whether the replicas converge.",
             "仅凭历史看不出副本是否最终一致。"
         )
     });
-    let caveat = verdict.caveat.map(|it| caveat(it, language));
-    [operation_summary(words)].into_iter().chain(caveat).chain(timeless).chain(uncompared).collect()
+    let caveat = verdict.caveat.map(|kind| caveat(kind, language));
+    [operation_summary(labels)].into_iter().chain(caveat).chain(real_time_note).chain(convergence_note).collect()
 }
 
 fn message_summary(recording: &Recording, language: Language) -> String {
     let messages = recording.messages.len();
     let lanes = recording.lanes.len();
 
-    let sent = count(messages, "message");
-    let nodes = count(lanes, "node");
+    let messages_text = count(messages, "message");
+    let nodes_text = count(lanes, "node");
     match recording.messages.iter().filter(|message| message.arrived.is_none()).count() {
-        0 => translate!(language, "{nodes}, {sent}.", "{lanes} 个节点，{messages} 条消息。"),
-        open => translate!(
+        0 => translate!(language, "{nodes_text}, {messages_text}.", "{lanes} 个节点，{messages} 条消息。"),
+        undelivered => translate!(
             language,
-            "{nodes}, {sent}, {open} not delivered.",
-            "{lanes} 个节点，{messages} 条消息，其中 {open} 条未送达。"
+            "{nodes_text}, {messages_text}, {undelivered} not delivered.",
+            "{lanes} 个节点，{messages} 条消息，其中 {undelivered} 条未送达。"
         ),
     }
 }
 
-fn operation_summary(words: &Labels) -> String {
-    let history = words.history;
-    let language = words.language;
+fn operation_summary(labels: &Labels) -> String {
+    let history = labels.history;
+    let language = labels.language;
     let operations = history.operations.len();
     let clients = history.clients.len();
-    let all = count(operations, "operation");
-    let of = count(clients, "client");
-    let mut sentence = translate!(language, "{all} of {of}", "{clients} 个客户端，{operations} 个操作");
-    let with = |outcome| history.operations.iter().filter(|operation| operation.outcome == outcome).count();
-    if let failed @ 1.. = with(Outcome::Failed) {
+    let operations_text = count(operations, "operation");
+    let clients_text = count(clients, "client");
+    let mut sentence = translate!(language, "{operations_text} of {clients_text}", "{clients} 个客户端，{operations} 个操作");
+    let count_with_outcome = |outcome| history.operations.iter().filter(|operation| operation.outcome == outcome).count();
+    if let failed @ 1.. = count_with_outcome(Outcome::Failed) {
         sentence += &translate!(language, ", {failed} failed", "，{failed} 个失败");
     }
-    if let open @ 1.. = with(Outcome::Unknown) {
-        sentence += &translate!(language, ", {open} without an answer", "，{open} 个没有应答");
+    if let unanswered @ 1.. = count_with_outcome(Outcome::Unknown) {
+        sentence += &translate!(language, ", {unanswered} without an answer", "，{unanswered} 个没有应答");
     }
     translate!(language, "{sentence}.", "{sentence}。")
 }

@@ -9,7 +9,7 @@ use switchyard_history::session::Guarantee;
 use switchyard_history::transactions::Isolation;
 use switchyard_history::{Consistency, Criterion};
 
-/// The name of a consistency model, and the sentence that defines it.
+/// Returns the name of a consistency model and the sentence that defines it.
 pub fn definition(consistency: Consistency) -> (Text, Text) {
     match consistency {
         Consistency::Linearizable => (
@@ -86,7 +86,7 @@ pub fn definition(consistency: Consistency) -> (Text, Text) {
     }
 }
 
-/// The same for any model of [`Criterion::all`].
+/// Returns the name and the defining sentence of any model in [`Criterion::all`].
 pub fn definition_of(criterion: Criterion) -> (Text, Text) {
     match criterion {
         Criterion::ReadUncommitted => (

@@ -14,36 +14,36 @@ pub enum View {
     Messages,
 }
 
-/// Where a picture will stand.
+/// The medium in which a picture is displayed, which determines its colours and frame.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Theme {
-    /// In a page that has `tokens.css`, and shows story and legend itself.
+    /// Embedded in a web page that loads `tokens.css` and shows the caption and legend itself.
     #[default]
     Page,
-    /// Alone, on a light ground.
+    /// Standalone, on a light background.
     Light,
-    /// Alone, on a dark ground.
+    /// Standalone, on a dark background.
     Dark,
-    /// Alone, on paper.
+    /// Standalone, for printing.
     Print,
 }
 
-/// How to draw.
+/// Options for drawing a diagram.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Options {
-    /// Which picture.
+    /// The kind of diagram to draw.
     pub view: View,
-    /// In pixels; kept between 240 and 4,000. The height follows from the content.
+    /// The width in pixels, clamped to between 240 and 4,000. The height follows from the content.
     pub width: u32,
-    /// Of labels, sentences and legend.
+    /// The language of labels, sentences and the legend.
     pub language: Language,
-    /// The colours, and whether the story is part of the picture.
+    /// The theme, which sets the colours and whether the caption is part of the picture.
     pub theme: Theme,
-    /// One of [`Judged::keys`](crate::Judged::keys); the first, if it is none of them.
+    /// The key to show, from [`Judged::keys`](crate::Judged::keys). An absent or unknown key selects the first.
     pub key: Option<String>,
-    /// The times to show. Without it the drawing chooses; one that holds too much is narrowed around its middle.
+    /// The time range to show; chosen automatically if `None`. A range with too many events is narrowed around its middle.
     pub window: Option<(i64, i64)>,
 }
 
@@ -53,30 +53,30 @@ impl Default for Options {
     }
 }
 
-/// A picture, with its parts in words.
+/// A rendered diagram, with text descriptions of its parts.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Drawing {
     /// One `svg` element.
     pub svg: String,
-    /// In the order of the story.
+    /// The keyboard-focusable parts, in reading order.
     pub stops: Vec<Stop>,
-    /// The times that are shown.
+    /// The time range that is shown.
     pub window: (i64, i64),
-    /// The times that there are.
+    /// The full time range of the data.
     pub whole: (i64, i64),
-    /// What the shapes in this picture mean, and what is left out.
+    /// An explanation of the shapes in the picture and of anything omitted.
     pub legend: String,
 }
 
-/// A bar, mark or message that the keyboard can reach.
+/// A keyboard focus stop: a bar, mark or message that the user can navigate to.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stop {
-    /// Its place in [`Drawing::stops`], and the `data-stop` of its element.
+    /// The index in [`Drawing::stops`], which is also the `data-stop` attribute of the SVG element.
     pub id: usize,
-    /// The row or column that it is drawn in, from 0.
+    /// The row or column in which the element is drawn, counted from 0.
     pub row: usize,
-    /// When it begins.
+    /// The start time of the element.
     pub at: i64,
-    /// What it shows.
+    /// A description of the element.
     pub sentence: String,
 }

@@ -1,31 +1,31 @@
-//! The result of a model check, as plain data: the laboratory makes it, and its page shows it without the core.
+//! The result of a model check, as plain data. The `laboratory` crate produces it, and the web page displays it without linking the simulator.
 
 use crate::Text;
 use serde::{Deserialize, Serialize};
 
-/// What a walk through all states found.
+/// The result of exploring a model's state space.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Exploration {
-    /// Distinct states.
+    /// The number of distinct states visited.
     pub states: u64,
-    /// Steps that were taken.
+    /// The number of transitions taken.
     pub transitions: u64,
-    /// The longest of the shortest paths.
+    /// The length of the longest shortest path to a visited state.
     pub depth: u32,
-    /// True when no state is left out.
+    /// Whether every reachable state was visited.
     pub complete: bool,
-    /// What came of each property.
+    /// The result for each property.
     pub properties: Vec<Outcome>,
 }
 
-/// What came of one property.
+/// The result of checking one property.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Outcome {
-    /// The property.
+    /// The property's name.
     pub name: Text,
-    /// `always`, `sometimes` or `eventually`.
+    /// The kind of property: `always`, `sometimes` or `eventually`.
     pub expect: String,
-    /// None while the states that were left out could decide it.
+    /// Whether the property holds; `None` if unvisited states could still decide it.
     pub holds: Option<bool>,
     /// The length of the path in `text`.
     pub steps: usize,

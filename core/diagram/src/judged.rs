@@ -8,35 +8,35 @@ use crate::{Caption, Drawing, Language, Options, Recording, View, caption, messa
 use switchyard_history::{Consistency, Criterion, Error, Holds, Question, Verdict, Work};
 use switchyard_text::translate;
 
-/// A recording with its verdict. It is judged once, and drawn as often as needed.
+/// A recording with the verdict of a consistency check. The check runs once, and the result can be drawn any number of times.
 #[derive(Clone, Debug)]
 pub struct Judged {
-    /// What happened.
+    /// The recorded events.
     pub recording: Recording,
-    /// None without a history.
+    /// The result of the check; `None` if the recording has no history.
     pub verdict: Option<Verdict>,
-    /// The model that the verdict is about; none without a history.
+    /// The consistency model that was checked; `None` if the recording has no history.
     pub consistency: Option<Consistency>,
     criterion: Option<Criterion>,
     index: HistoryIndex,
-    /// The verdict as it is explained and drawn.
+    /// The verdict used for captions and pictures. For linearizability, its order omits reads that are answered after the violation.
     explained: Option<Verdict>,
 }
 
 impl Judged {
-    /// Judges the recording's history, if it has one. `consistency` overrides the recording's question.
+    /// Checks the recording's history, if it has one. `consistency` overrides the model in [`Recording::question`].
     ///
     /// # Errors
-    /// At the first operation for which the model is not defined.
+    /// Returns an error if the model is not defined for some operation, located at the first such operation.
     pub fn new(recording: Recording, consistency: Option<Consistency>) -> Result<Self, Error> {
         Self::under(recording, consistency.map(Criterion::Plain))
     }
 
-    /// The same for any model of [`Criterion::all`].
+    /// Checks the recording's history like [`Self::new`], against any model in [`Criterion::all`].
     ///
     /// # Errors
-    /// As [`Self::new`].
-    pub fn under(recording: Recording, criterion: Option<Criterion>) -> Result<Self, Error> {
+    /// Returns an error if the model is not defined for some operation, like [`Self::new`].
+    /*>>with_criterion*/ pub fn under(recording: Recording, criterion: Option<Criterion>) -> Result<Self, Error> {
         let Some(history) = &recording.history else {
             let index = HistoryIndex::default();
             return Ok(Self { recording, verdict: None, consistency: None, criterion: None, index, explained: None });
@@ -44,8 +44,8 @@ impl Judged {
         let question = recording.question.unwrap_or_else(|| Question::about(history));
         let criterion = criterion.unwrap_or(Criterion::Plain(question.consistency));
         let consistency = criterion.consistency();
-        // Only a recording that asks for eventual consistency has compared its replicas; its `work` holds the result.
-        let work = match [question.consistency, consistency].map(|it| it == Consistency::EVENTUAL) {
+        // Replicas have been compared only if the recording itself asks for eventual consistency. The question's `work`, otherwise a search budget, then encodes the result of the comparison.
+        let work = match [question.consistency, consistency].map(|model| model == Consistency::EVENTUAL) {
             [false, true] => Work(0),
             [true, false] => Work::DEFAULT,
             _ => question.work,
@@ -65,77 +65,77 @@ impl Judged {
         })
     }
 
-    /// The model that the verdict is about, of which [`Self::consistency`] is the nearest; none without a history.
+    /// Returns the exact model that was checked, which [`Self::consistency`] approximates, or `None` if there is no history.
     pub fn criterion(&self) -> Option<Criterion> {
         self.criterion
     }
 
-    /// The verdict in sentences.
-    pub fn story(&self, language: Language) -> Caption {
-        // Replicas that differ are the whole verdict on eventual consistency.
+    /// Returns the explanation of the verdict in `language`.
+    /*>>caption*/ pub fn story(&self, language: Language) -> Caption {
+        // Diverged replicas alone decide eventual consistency, so the history's verdict is then omitted.
         let has_diverged = self.recording.broken.is_some() && self.consistency == Some(Consistency::EVENTUAL);
-        let judged =
-            self.judged_history(language).zip(self.criterion).filter(|_| !has_diverged).map(|(case, criterion)| {
-                let words = Labels { keyed: self.index.keys.len() > 1, ..case.words };
-                caption::of_verdict(&words, criterion, case.verdict)
+        let history_caption =
+            self.judged_history(language).zip(self.criterion).filter(|_| !has_diverged).map(|(judged, criterion)| {
+                let labels = Labels { keyed: self.index.keys.len() > 1, ..judged.words };
+                caption::of_verdict(&labels, criterion, judged.verdict)
             });
-        caption::of_recording(&self.recording, judged, language)
+        caption::of_recording(&self.recording, history_caption, language)
     }
 
-    /// The views that have something to show, the most informative first.
+    /// Returns the views that have something to show, the most informative first.
     pub fn views(&self) -> Vec<View> {
-        let Recording { marks, messages, spans, broken, .. } = &self.recording;
+        let Recording { marks, messages, spans, broken: violation, .. } = &self.recording;
         let has_lanes = !(marks.is_empty() && messages.is_empty() && spans.is_empty());
         let views = [(View::Operations, !self.index.keys.is_empty()), (View::Messages, has_lanes)];
-        let mut views: Vec<_> = views.into_iter().filter_map(|(view, shows)| shows.then_some(view)).collect();
-        if broken.is_some() && self.verdict.as_ref().is_none_or(|verdict| verdict.holds != Holds::No) {
+        let mut views: Vec<_> = views.into_iter().filter_map(|(view, has_content)| has_content.then_some(view)).collect();
+        if violation.is_some() && self.verdict.as_ref().is_none_or(|verdict| verdict.holds != Holds::No) {
             views.reverse();
         }
         views
     }
 
-    /// The history's keys, the misfit's first.
+    /// Returns the history's keys, starting with that of the violating operation.
     pub fn keys(&self) -> Vec<String> {
         self.index.keys.iter().map(labels::key_name).collect()
     }
 
-    /// True when [`View::Operations`] shows one key at a time, so that [`Options::key`] makes a difference.
+    /// Returns whether [`View::Operations`] shows one key at a time, so that [`Options::key`] makes a difference.
     pub fn shows_one_key(&self) -> bool {
         self.index.keys.len() > 1 && !self.consistency.is_some_and(labels::spans_keys)
     }
 
-    /// A picture. Where the view has nothing to show, it is a sentence that says so.
+    /// Draws the diagram, or a placeholder sentence if the view has nothing to show.
     pub fn draw(&self, options: &Options) -> Drawing {
         let language = options.language;
-        let case = self.judged_history(options.language);
-        let picture = match (options.view, case) {
-            (View::Operations, Some(case)) if !self.index.keys.is_empty() => {
-                operations::draw(&self.recording, &case, options)
+        let judged = self.judged_history(options.language);
+        let picture = match (options.view, judged) {
+            (View::Operations, Some(judged)) if !self.index.keys.is_empty() => {
+                operations::draw(&self.recording, &judged, options)
             }
             (View::Operations, _) => {
                 Picture::empty(options, &translate!(language, "There are no operations.", "没有操作。"))
             }
-            (View::Messages, case) => {
-                let cited = case.map(|case| case.cited(&self.recording.lanes)).unwrap_or_default();
-                messages::draw(&self.recording, &cited, case.map(|case| case.focus()).unwrap_or_default(), options)
+            (View::Messages, judged) => {
+                let cited = judged.map(|judged| judged.cited(&self.recording.lanes)).unwrap_or_default();
+                messages::draw(&self.recording, &cited, judged.map(|judged| judged.focus()).unwrap_or_default(), options)
             }
         };
         frame::finish(picture, &self.story(language), options)
     }
 
-    /// Windows for [`Options::window`] that show all of a view, one after the other, each about as full as a picture can be.
+    /// Returns consecutive time ranges for [`Options::window`] that cover the whole view, each about as full as a picture can be.
     pub fn pages(&self, options: &Options) -> Vec<(i64, i64)> {
         let Recording { marks, messages, spans, history, .. } = &self.recording;
         let (starts, size): (Vec<_>, _) = match options.view {
             View::Operations => {
-                let key = self.judged_history(options.language).and_then(|case| case.key(options));
+                let key = self.judged_history(options.language).and_then(|judged| judged.key(options));
                 let all = history.iter().flat_map(|history| &history.operations);
                 let shown = all.filter(|operation| key.is_none_or(|key| operation.key == *key));
                 (shown.map(|operation| operation.called).collect(), operations::page_size(f64::from(options.width)))
             }
             View::Messages => {
-                let starts = messages.iter().map(|it| it.sent).chain(marks.iter().map(|it| it.at));
-                (starts.chain(spans.iter().map(|it| it.from)).collect(), messages::PAGE)
+                let starts = messages.iter().map(|message| message.sent).chain(marks.iter().map(|mark| mark.at));
+                (starts.chain(spans.iter().map(|span| span.from)).collect(), messages::PAGE)
             }
         };
         window::pages(starts, size, self.draw(options).whole)
@@ -145,8 +145,8 @@ impl Judged {
         let history = self.recording.history.as_ref()?;
         let verdict = self.explained.as_ref()?;
         let consistency = self.consistency?;
-        let keyed = self.index.keys.len() > 1 && labels::spans_keys(consistency);
-        let words = Labels { history, clock: TimeFormat::of(&self.recording, language), language, keyed };
-        Some(JudgedHistory { words, consistency, verdict, index: &self.index })
+        let shows_keys = self.index.keys.len() > 1 && labels::spans_keys(consistency);
+        let labels = Labels { history, clock: TimeFormat::of(&self.recording, language), language, keyed: shows_keys };
+        Some(JudgedHistory { words: labels, consistency, verdict, index: &self.index })
     }
 }

@@ -1,29 +1,29 @@
-//! Operations in words. A sentence calls an operation what its bar calls it.
+//! Text labels for operations, shared by bars and captions so that both name an operation alike.
 
 use crate::Language;
 use crate::time_format::TimeFormat;
 use switchyard_history::{Access, Action, Consistency, History, Model, Operation, Value};
 use switchyard_text::{shortened, translate};
 
-/// The most accesses of a transaction that are named.
+/// The maximum number of a transaction's accesses that are listed.
 const ACCESSES_MAX: usize = 6;
 
-/// Names the parts of one history in one language.
+/// A formatter for the clients, operations and states of one history, in one language.
 #[derive(Clone, Copy)]
 pub(crate) struct Labels<'h> {
     pub history: &'h History,
-    pub clock: TimeFormat,
+    /*>>time_format*/ pub clock: TimeFormat,
     pub language: Language,
-    /// Whether operations name their keys.
-    pub keyed: bool,
+    /// Whether labels include the operation's key.
+    /*>>shows_keys*/ pub keyed: bool,
 }
 
-/// True for a model that cannot be judged one key at a time.
+/// Returns whether `consistency` must be checked across all keys rather than one key at a time.
 pub(crate) fn spans_keys(consistency: Consistency) -> bool {
     !matches!(consistency, Consistency::Linearizable | Consistency::BoundedStaleness)
 }
 
-/// A key that is a number would be taken for a value, and a path needs no quotes.
+/// Formats a key for display. A numeric key gets a `#` so that it is not mistaken for a value, and a path loses its quotes.
 pub(crate) fn key_name(key: &Value) -> String {
     match key {
         Value::Int(_) => format!("#{key}"),
@@ -38,15 +38,15 @@ impl<'h> Labels<'h> {
         &self.history.operations[index]
     }
 
-    /// A client at the head of its row.
-    pub fn row(&self, client: usize) -> String {
+    /// Returns the name of `client` as a row heading.
+    /*>>row_heading*/ pub fn row(&self, client: usize) -> String {
         match &self.history.clients[client] {
             Value::Text(name) => shortened(name, 40),
             other => other.to_string(),
         }
     }
 
-    /// The client of an operation, in a sentence.
+    /// Returns the name of the client of operation `index`, for use in a sentence.
     pub fn client(&self, index: usize) -> String {
         let client = self.operation(index).client;
         match &self.history.clients[client] {
@@ -55,7 +55,7 @@ impl<'h> Labels<'h> {
         }
     }
 
-    /// Such as `B's read 2`.
+    /// Returns the name of operation `index` with its client, such as `B's read 2`.
     pub fn name(&self, index: usize) -> String {
         let client = self.client(index);
         let label = self.label(index);
@@ -65,27 +65,27 @@ impl<'h> Labels<'h> {
         }
     }
 
-    /// What stands on a bar: `write 3`, or `write x = 3`.
+    /// Returns the text on the bar of operation `index`, such as `write 3` or `write x = 3`.
     pub fn label(&self, index: usize) -> String {
         let operation = self.operation(index);
         if let Action::Transaction(accesses) = &operation.action {
             return self.accesses(operation, accesses);
         }
         let verb = self.verb(operation);
-        let object = self.object(index);
+        let operand = self.object(index);
         let has_only_an_answer =
-            matches!(operation.action, Action::Acquire | Action::Release) && object == self.value(index);
-        if object.is_empty() {
+            matches!(operation.action, Action::Acquire | Action::Release) && operand == self.value(index);
+        if operand.is_empty() {
             verb.to_owned()
         } else if has_only_an_answer {
-            format!("{verb}, {object}")
+            format!("{verb}, {operand}")
         } else {
-            format!("{verb} {object}")
+            format!("{verb} {operand}")
         }
     }
 
-    /// The label without its verb.
-    pub fn object(&self, index: usize) -> String {
+    /// Returns the label of operation `index` without its verb.
+    /*>>operand*/ pub fn object(&self, index: usize) -> String {
         let operation = self.operation(index);
         let value = self.value(index);
         if !self.keyed || operation.key == Value::Nil {
@@ -100,11 +100,11 @@ impl<'h> Labels<'h> {
         }
     }
 
-    /// The label without verb and key.
+    /// Returns the label of operation `index` without its verb and key.
     pub fn value(&self, index: usize) -> String {
         let operation = self.operation(index);
         let answer = operation.answer();
-        let asked = match &operation.action {
+        let argument = match &operation.action {
             Action::Read | Action::Take | Action::Len => return answer.map_or("…".to_owned(), Value::to_string),
             Action::Contains(member) => {
                 return format!("{member}: {}", answer.map_or("…".to_owned(), Value::to_string));
@@ -117,16 +117,16 @@ impl<'h> Labels<'h> {
         };
         match answer {
             Some(Value::Flag(false)) => {
-                translate!(self.language, "{asked} refused", "{asked} 被拒").trim_start().to_owned()
+                translate!(self.language, "{argument} refused", "{argument} 被拒").trim_start().to_owned()
             }
             Some(Value::Int(token)) if operation.action == Action::Acquire => {
                 translate!(self.language, "token {token}", "令牌 {token}")
             }
-            _ => asked,
+            _ => argument,
         }
     }
 
-    /// What an object holds: `x = 3`, or `held`.
+    /// Formats the state of the object at `key`, such as `x = 3`, or `held` for a lock.
     pub fn state(&self, key: &Value, state: &Value) -> String {
         match (self.history.model, state, key) {
             (Model::Lock, Value::Flag(true), _) => translate!(self.language, "held", "已占用"),
@@ -165,8 +165,8 @@ impl<'h> Labels<'h> {
         }
     }
 
-    fn accesses(&self, operation: &Operation, all: &[Access]) -> String {
-        let shown = all.iter().take(ACCESSES_MAX).map(|access| {
+    fn accesses(&self, operation: &Operation, accesses: &[Access]) -> String {
+        let shown = accesses.iter().take(ACCESSES_MAX).map(|access| {
             let key = key_name(access.key());
             match access {
                 Access::Read(..) if operation.answer().is_none() => translate!(self.language, "read {key}", "读 {key}"),
@@ -177,6 +177,6 @@ impl<'h> Labels<'h> {
                 }
             }
         });
-        shown.chain((all.len() > ACCESSES_MAX).then(|| "…".to_owned())).collect::<Vec<_>>().join(", ")
+        shown.chain((accesses.len() > ACCESSES_MAX).then(|| "…".to_owned())).collect::<Vec<_>>().join(", ")
     }
 }

@@ -9,9 +9,9 @@
 //! assert_eq!(judged.draw(&Options::default()).stops.len(), 3);
 //! ```
 //!
-//! # The map
+//! # Modules
 //!
-//! In the order of import: a module uses those above it, never those below.
+//! The modules are listed in dependency order: each uses only those above it.
 //!
 //! | module | what it is |
 //! | --- | --- |
@@ -20,7 +20,7 @@
 //! | `time_format`, `labels`, [`definition()`], [`Caption`] | times, operations, consistency models and verdicts in words |
 //! | `svg`, `canvas`, `frame`, `axis`, `window` | the SVG writer; label placement; title and legend; the time axis; the time window and pages |
 //! | `operations`, `messages`, [`chances()`] | the three pictures |
-//! | [`Judged`] | a recording with its verdict, which makes stories and pictures |
+//! | [`Judged`] | a recording with its verdict, which produces captions and pictures |
 
 mod recording;
 mod drawing;
@@ -56,5 +56,5 @@ pub use svg::escaped;
 pub use switchyard_text::fill_template;
 pub use switchyard_text::{Language, Template, Text, text};
 
-// The released names.
+// The names in earlier releases, kept for compatibility.
 pub use self::{Caption as Story, Severity as Tone, ViolatedProperty as Broken};

@@ -1,6 +1,6 @@
-//! A space-time diagram (Lamport 1978): a column for each node, time running down, and messages as arrows.
+//! A space-time diagram (Lamport 1978): a lane (column) for each node, time running down, and messages as arrows.
 //!
-//! Marks and spans always have their words. A message has its label where there is a free place, and always a sentence.
+//! Marks (point events) and spans are always labelled. A message is labelled only if there is free space, but always has a description for keyboard navigation.
 
 mod scene;
 mod notes;
@@ -17,11 +17,11 @@ use layout::{Event, Layout};
 use scene::{Columns, Scene};
 use switchyard_text::{shortened, translate};
 
-/// How many events of a long recording a picture shows.
-pub(crate) const PAGE: usize = 80;
+/// The number of events that one picture shows of a long recording.
+/*>>PAGE_SIZE*/ pub(crate) const PAGE: usize = 80;
 const NAME_FONT: Font = Font::bold(12.5);
 const TIME_FONT: Font = Font::plain(10.5);
-/// A taller picture has the names of the lanes at its foot too.
+/// The height above which a picture repeats the lane names at the bottom.
 const SCREEN_HEIGHT: f64 = 600.0;
 
 struct Diagram<'r> {
@@ -30,77 +30,77 @@ struct Diagram<'r> {
     columns: Columns,
     layout: Layout,
     arrows: Vec<Arrow>,
-    clock: TimeFormat,
+    /*>>time_format*/ clock: TimeFormat,
 }
 
-/// `cited` are the operations that the story names, as marks; `focus` has their times.
+/// Draws the diagram. `cited` holds the operations that the caption mentions, as marks, and `focus` holds their times.
 pub(crate) fn draw(recording: &Recording, cited: &[Mark], focus: Vec<i64>, options: &Options) -> Picture {
-    let mut pen = frame::new_canvas(options);
+    let mut canvas = frame::new_canvas(options);
     let language = options.language;
     let Some(scene) = Scene::new(recording, cited, focus, options).filter(|scene| !scene.lanes.is_empty()) else {
         return Picture::empty(options, &translate!(language, "There are no messages.", "没有消息。"));
     };
-    let clock = TimeFormat::of(recording, language);
-    let times = scene.messages.iter().map(|it| it.sent).chain(scene.marks.iter().map(|it| it.at));
-    let times = times.chain(scene.spans.iter().flat_map(|it| [it.from, it.to])).chain([scene.window.1]);
+    let time_format = TimeFormat::of(recording, language);
+    let times = scene.messages.iter().map(|message| message.sent).chain(scene.marks.iter().map(|mark| mark.at));
+    let times = times.chain(scene.spans.iter().flat_map(|span| [span.from, span.to])).chain([scene.window.1]);
     let left = times
-        .map(|time| TIME_FONT.width(&clock.rough_tick(time, scene.window)))
+        .map(|time| TIME_FONT.width(&time_format.rough_tick(time, scene.window)))
         .fold(12.0, f64::max)
-        .min(pen.width * 0.22)
+        .min(canvas.width * 0.22)
         + 4.0;
-    let columns = Columns { left, width: (pen.width - left) / scene.lanes.len() as f64, count: scene.lanes.len() };
+    let columns = Columns { left, width: (canvas.width - left) / scene.lanes.len() as f64, count: scene.lanes.len() };
     let names: Vec<_> = scene.lanes.iter().map(|&lane| shortened(&recording.lanes[lane], 60)).collect();
-    let top = draw_names(&mut pen, columns, &names, 0.0);
-    let layout = layout::lay_out(&scene, columns, top + 4.0, clock);
+    let top = draw_names(&mut canvas, columns, &names, 0.0);
+    let layout = layout::lay_out(&scene, columns, top + 4.0, time_format);
     let arrows = arrows::arrows(&scene, &layout, columns);
-    let diagram = Diagram { recording, scene, columns, layout, arrows, clock };
+    let diagram = Diagram { recording, scene, columns, layout, arrows, clock: time_format };
 
     let bottom = diagram.layout.bottom;
-    diagram.draw_grid(&mut pen, top);
-    let stops = diagram.draw_stops(&mut pen);
-    diagram.draw_labels(&mut pen);
-    let height = if bottom > SCREEN_HEIGHT { draw_names(&mut pen, columns, &names, bottom) } else { bottom };
+    diagram.draw_grid(&mut canvas, top);
+    let stops = diagram.draw_stops(&mut canvas);
+    diagram.draw_labels(&mut canvas);
+    let height = if bottom > SCREEN_HEIGHT { draw_names(&mut canvas, columns, &names, bottom) } else { bottom };
     let window = diagram.scene.window;
-    let whole = diagram.scene.whole;
-    Picture { pen, height, stops, window, whole, legend: diagram.legend() }
+    let full_range = diagram.scene.whole;
+    Picture { pen: canvas, height, stops, window, whole: full_range, legend: diagram.legend() }
 }
 
-/// Names that are wider than their columns take turns on two lines. Returns the height below them.
-fn draw_names(pen: &mut Canvas, columns: Columns, names: &[String], y: f64) -> f64 {
+/// Draws the lane names, alternating between two lines if they are wider than their columns. Returns the y coordinate below them.
+fn draw_names(canvas: &mut Canvas, columns: Columns, names: &[String], y: f64) -> f64 {
     let fit = |font: Font| names.iter().all(|name| font.width(name) <= columns.width - 2.0);
     let font = if fit(NAME_FONT) { NAME_FONT } else { Font::bold(10.5) };
     let lines = if fit(font) { 1 } else { 2 };
     for (column, name) in names.iter().enumerate() {
         let x = columns.x(column);
-        let room = (columns.width * lines as f64).min(2.0 * x).min(2.0 * (pen.width - x)) - 1.0;
-        pen.centred((x, y + 11.0 + 16.0 * (column % lines) as f64), font, Colour::Text, &font.cut(name, room));
+        let max_width = (columns.width * lines as f64).min(2.0 * x).min(2.0 * (canvas.width - x)) - 1.0;
+        canvas.centred((x, y + 11.0 + 16.0 * (column % lines) as f64), font, Colour::Text, &font.cut(name, max_width));
     }
     y + 6.0 + 16.0 * lines as f64
 }
 
 impl Diagram<'_> {
-    fn draw_grid(&self, pen: &mut Canvas, top: f64) {
-        let mut free = 0.0;
-        let mut before = String::new();
-        let has_rules = self.clock.scale == Scale::Steps && self.layout.moments.len() <= 60;
+    fn draw_grid(&self, canvas: &mut Canvas, top: f64) {
+        let mut next_free_y = 0.0;
+        let mut previous_tick = String::new();
+        let has_grid_lines = self.clock.scale == Scale::Steps && self.layout.moments.len() <= 60;
         for &(time, y) in &self.layout.moments {
             let tick = self.clock.rough_tick(time, self.scene.window);
-            if y >= free && tick != before && TIME_FONT.width(&tick) < self.columns.left {
-                let end = if has_rules { pen.width } else { self.columns.left };
-                pen.polyline(&[(0.0, y), (end, y)], Style::line(Colour::Line, 1.0));
-                pen.text((0.0, y + 8.0), TIME_FONT, Colour::Soft, &tick);
-                before = tick;
-                free = y + if has_rules { 13.0 } else { 44.0 };
+            if y >= next_free_y && tick != previous_tick && TIME_FONT.width(&tick) < self.columns.left {
+                let end = if has_grid_lines { canvas.width } else { self.columns.left };
+                canvas.polyline(&[(0.0, y), (end, y)], Style::line(Colour::Line, 1.0));
+                canvas.text((0.0, y + 8.0), TIME_FONT, Colour::Soft, &tick);
+                previous_tick = tick;
+                next_free_y = y + if has_grid_lines { 13.0 } else { 44.0 };
             }
         }
         for column in 0..self.columns.count {
             let x = self.columns.x(column);
-            pen.polyline(&[(x, top), (x, self.layout.bottom)], Style::line(Colour::Strong, 1.0));
+            canvas.polyline(&[(x, top), (x, self.layout.bottom)], Style::line(Colour::Strong, 1.0));
         }
     }
 
-    /// Stops are numbered by time, and drawn with the notes over the arrows.
-    fn draw_stops(&self, pen: &mut Canvas) -> Vec<Stop> {
+    /// Draws the events and returns their keyboard focus stops in time order. Text boxes are drawn over the arrows.
+    fn draw_stops(&self, canvas: &mut Canvas) -> Vec<Stop> {
         let mut events = Vec::new();
         let mut stops = Vec::new();
         for &(at, event) in &self.layout.events {
@@ -110,49 +110,49 @@ impl Diagram<'_> {
                 events.push(event);
             }
         }
-        (0..self.scene.spans.len()).for_each(|span| self.draw_span(pen, span));
-        let (words, lines): (Vec<_>, Vec<_>) =
+        (0..self.scene.spans.len()).for_each(|span| self.draw_span(canvas, span));
+        let (note_events, line_events): (Vec<_>, Vec<_>) =
             events.into_iter().zip(&stops).partition(|(event, _)| self.layout.notes.contains_key(event));
-        for (event, stop) in lines.into_iter().chain(words) {
-            pen.stop(stop, |pen| match event {
-                Event::Send(index) | Event::Arrive(index) => self.arrows[index].draw(pen),
-                Event::Mark(index) => notes::draw(pen, &self.layout.notes[&event], self.scene.marks[index].tone, 9.0),
-                Event::Begin(index) => notes::draw(pen, &self.layout.notes[&event], self.scene.spans[index].tone, 1.0),
-                Event::Broken => pen.part("line", |pen| self.draw_violation(pen)),
+        for (event, stop) in line_events.into_iter().chain(note_events) {
+            canvas.stop(stop, |canvas| match event {
+                Event::Send(index) | Event::Arrive(index) => self.arrows[index].draw(canvas),
+                Event::Mark(index) => notes::draw(canvas, &self.layout.notes[&event], self.scene.marks[index].tone, 9.0),
+                Event::Begin(index) => notes::draw(canvas, &self.layout.notes[&event], self.scene.spans[index].tone, 1.0),
+                Event::Broken => canvas.part("line", |canvas| self.draw_violation(canvas)),
                 Event::End(_) => {}
             });
         }
         stops
     }
 
-    /// The lane and the sentence of an event that is a stop.
+    /// Returns the lane and description of `event`, or `None` if it is not keyboard-focusable.
     fn describe(&self, event: Event) -> Option<(Option<usize>, String)> {
         let scene = &self.scene;
-        let clock = self.clock;
+        let time_format = self.clock;
         let language = self.clock.language;
         let name = |lane: usize| shortened(&self.recording.lanes[lane], 60);
-        let words = |text: &Text| shortened(text.of(language).trim_end_matches(['.', '。']), 300);
+        let short_text = |text: &Text| shortened(text.of(language).trim_end_matches(['.', '。']), 300);
         match event {
             Event::Arrive(index) if scene.messages[index].sent >= scene.window.0 => None,
             Event::Send(index) | Event::Arrive(index) => {
                 let message = scene.messages[index];
                 let lane = if event == Event::Send(index) { message.from } else { message.to };
-                Some((Some(lane), arrows::sentence(message, [message.from, message.to].map(name), clock)))
+                Some((Some(lane), arrows::sentence(message, [message.from, message.to].map(name), time_format)))
             }
             Event::Mark(index) => {
                 let mark = scene.marks[index];
-                let at = clock.moment(mark.at);
+                let at = time_format.moment(mark.at);
                 let name = name(mark.lane);
-                let text = words(&mark.text);
+                let text = short_text(&mark.text);
                 Some((Some(mark.lane), translate!(language, "At {at}, {name}: {text}.", "{at}，{name}：{text}。")))
             }
             Event::Begin(index) => {
                 let span = scene.spans[index];
-                let from = clock.moment(span.from);
-                let to = clock.moment(span.to);
+                let from = time_format.moment(span.from);
+                let to = time_format.moment(span.to);
                 let name = name(span.lane);
-                let text = words(&span.text);
-                let duration = clock.span_duration(span).map(|it| translate!(language, ", {it}", "，历时 {it}"));
+                let text = short_text(&span.text);
+                let duration = time_format.span_duration(span).map(|duration| translate!(language, ", {duration}", "，历时 {duration}"));
                 let text = text + &duration.unwrap_or_default();
                 Some((
                     Some(span.lane),
@@ -164,36 +164,36 @@ impl Diagram<'_> {
         }
     }
 
-    /// A span that begins within others on its lane stands a little to their right.
-    fn draw_span(&self, pen: &mut Canvas, index: usize) {
+    /// Draws the bar of a span, shifted slightly to the right if it begins within other spans on its lane.
+    fn draw_span(&self, canvas: &mut Canvas, index: usize) {
         let span = self.scene.spans[index];
-        let around = self.scene.spans[..index].iter().filter(|other| other.lane == span.lane && other.to > span.from);
-        let x = self.columns.x(self.scene.column(span.lane)) + 4.0 * around.count().min(3) as f64;
+        let enclosing = self.scene.spans[..index].iter().filter(|other| other.lane == span.lane && other.to > span.from);
+        let x = self.columns.x(self.scene.column(span.lane)) + 4.0 * enclosing.count().min(3) as f64;
         let from = self.layout.heights[&Event::Begin(index)];
         let to = self.layout.heights.get(&Event::End(index)).copied().unwrap_or(self.layout.bottom);
         let area = Area::new(x - 4.0, from, 8.0, to - from);
         let colour = Colour::of(span.tone);
-        pen.rect(area, 1.0, Style::fill(Colour::Panel));
-        pen.rect(area, 1.0, Style::fill(colour).opacity(0.22));
-        pen.rect(area, 1.0, notes::outline(Style::default(), span.tone));
+        canvas.rect(area, 1.0, Style::fill(Colour::Panel));
+        canvas.rect(area, 1.0, Style::fill(colour).opacity(0.22));
+        canvas.rect(area, 1.0, notes::outline(Style::default(), span.tone));
     }
 
-    fn draw_violation(&self, pen: &mut Canvas) {
+    fn draw_violation(&self, canvas: &mut Canvas) {
         let y = self.layout.heights[&Event::Broken];
-        let words = translate!(self.clock.language, "property violated here", "性质在此被违反");
-        let width = pen.width;
-        pen.polyline(&[(self.columns.left, y), (width, y)], Style::line(Colour::Bad, 2.5));
-        pen.tag(&[(f64::midpoint(self.columns.left, pen.width), y + 11.0)], Font::bold(12.5), Colour::Bad, &words);
+        let label = translate!(self.clock.language, "property violated here", "性质在此被违反");
+        let width = canvas.width;
+        canvas.polyline(&[(self.columns.left, y), (width, y)], Style::line(Colour::Bad, 2.5));
+        canvas.tag(&[(f64::midpoint(self.columns.left, canvas.width), y + 11.0)], Font::bold(12.5), Colour::Bad, &label);
     }
 
-    /// Messages that arrive have the first claim on the free places.
-    fn draw_labels(&self, pen: &mut Canvas) {
+    /// Labels the arrows. Delivered messages get the free space first.
+    fn draw_labels(&self, canvas: &mut Canvas) {
         let mut labelled = Vec::new();
         let (arriving, others): (Vec<_>, Vec<_>) =
-            self.arrows.iter().zip(&self.scene.messages).partition(|(it, _)| it.arrives());
+            self.arrows.iter().zip(&self.scene.messages).partition(|(arrow, _)| arrow.arrives());
         for (arrow, message) in arriving.into_iter().chain(others) {
             let broadcast = (arrow.origin(), &message.label);
-            if !labelled.contains(&broadcast) && arrow.label(pen, self.columns, &message.label) {
+            if !labelled.contains(&broadcast) && arrow.label(canvas, self.columns, &message.label) {
                 labelled.push(broadcast);
             }
         }
@@ -211,7 +211,7 @@ impl Diagram<'_> {
         let has_stubs = scene.messages.iter().any(|message| message.arrived.is_none());
         let mut legend = vec![time];
         legend.extend((!scene.messages.is_empty()).then(|| translate!(language, "Arrow: a message.", "箭头：消息。")));
-        let is_cut_off = |it: &&Message| it.sent < scene.window.0 || it.arrived > Some(scene.window.1);
+        let is_cut_off = |message: &&Message| message.sent < scene.window.0 || message.arrived > Some(scene.window.1);
         let cut_off = translate!(language, "Stub: its other end is outside the picture.", "短线：另一端在图外。");
         legend.extend(scene.messages.iter().any(is_cut_off).then_some(cut_off));
         legend.extend(
@@ -220,10 +220,10 @@ impl Diagram<'_> {
         legend.extend(
             (!scene.spans.is_empty()).then(|| translate!(language, "Bar: a span of time.", "竖条：一段时间。")),
         );
-        let tones = || scene.marks.iter().map(|it| it.tone).chain(scene.spans.iter().map(|it| it.tone));
+        let severities = || scene.marks.iter().map(|mark| mark.tone).chain(scene.spans.iter().map(|span| span.tone));
         let used =
-            [Severity::Good, Severity::Fault, Severity::Bad].into_iter().filter(|tone| tones().any(|it| it == *tone));
-        legend.extend(used.map(|tone| notes::meaning(tone, language)));
+            [Severity::Good, Severity::Fault, Severity::Bad].into_iter().filter(|severity| severities().any(|shown| shown == *severity));
+        legend.extend(used.map(|severity| notes::meaning(severity, language)));
         legend.push(window::describe(self.clock, scene.window, scene.whole));
         if undelivered > 0 {
             legend.push(translate!(

@@ -1,6 +1,6 @@
-//! Readers of histories, logs and traces. The content says which format a file has.
+//! Parsers for histories, logs and traces. The format of a file is detected from its content.
 //!
-//! | has | is |
+//! | Content | Format |
 //! | --- | --- |
 //! | a JSON object whose first key is `switchyard_recording` | a recording |
 //! | a JSON object with `resourceSpans` | an OpenTelemetry trace |
@@ -18,17 +18,17 @@ mod recorded;
 use crate::{Recording, Text, text};
 use switchyard_history::{Error, Place};
 
-/// The longest trace or log that is read.
+/// The maximum size of a trace or log, in bytes.
 const BYTES_MAX: usize = 32_000_000;
-/// The most characters that are kept of a name or of an event.
+/// The maximum number of characters kept of a name or an event's text.
 const TEXT_MAX: usize = 300;
 const START: Place = Place { line: 1, column: 1 };
 
-/// How a ShiViz log is read. The default is its first execution, by the expression or the layout that it has itself.
+/// Options for reading a ShiViz log. The default reads the first execution, using the log's own regular expression or layout.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Selection {
-    /// Which execution, from 0.
+    /// The index of the execution to read, counted from 0.
     pub execution: usize,
     /// A regular expression with the groups `host`, `clock` and `event`.
     pub pattern: Option<String>,
@@ -37,25 +37,25 @@ pub struct Selection {
 /// Reads a history, a recording, a ShiViz log, or a trace of OpenTelemetry or Jaeger.
 ///
 /// # Errors
-/// With line and column, when the text is none of them.
+/// Returns an error, with line and column, if `text` is not valid in any of these formats.
 pub fn read(text: &str) -> Result<Recording, Error> {
     read_with(text, &Selection::default())
 }
 
-/// The same with a choice of what is read of a ShiViz log.
+/// Reads `text` like [`read()`], with a choice of the execution and regular expression for a ShiViz log.
 ///
 /// # Errors
-/// As [`read()`], and when the text has no such execution.
+/// Returns an error if `text` is invalid, like [`read()`], or if it lacks the selected execution.
 pub fn read_with(text: &str, selection: &Selection) -> Result<Recording, Error> {
     let text = text.trim_start_matches('\u{feff}');
-    let is_plain = *selection == Selection::default();
-    let reader: &dyn Fn(&str) -> Result<Recording, Error> = if is_plain && recorded::is_recording(text) {
+    let is_default = *selection == Selection::default();
+    let reader: &dyn Fn(&str) -> Result<Recording, Error> = if is_default && recorded::is_recording(text) {
         &recorded::read
-    } else if is_plain && otlp::is_trace(text) {
+    } else if is_default && otlp::is_trace(text) {
         &otlp::read
-    } else if is_plain && jaeger::is_trace(text) {
+    } else if is_default && jaeger::is_trace(text) {
         &jaeger::read
-    } else if !is_plain || shiviz::is_log(text) {
+    } else if !is_default || shiviz::is_log(text) {
         &|text| shiviz::read(text, selection)
     } else {
         let reading = switchyard_history::read_all(text)?;
@@ -68,7 +68,7 @@ pub fn read_with(text: &str, selection: &Selection) -> Result<Recording, Error> 
     reader(text)
 }
 
-/// A fact about the lines of a file that are no part of what is shown.
+/// Returns a sentence about the input `lines` that were skipped, or `None` if there are none.
 fn skipped_lines_note(lines: &[usize]) -> Option<Text> {
     let count = lines.len();
     let first = lines.first()?;
@@ -78,12 +78,12 @@ fn skipped_lines_note(lines: &[usize]) -> Option<Text> {
     ))
 }
 
-fn error(place: Place, message: impl Into<String>) -> Error {
-    Error { place, message: message.into() }
+fn error(position: Place, message: impl Into<String>) -> Error {
+    Error { place: position, message: message.into() }
 }
 
-/// The place of the byte `offset` in a text that begins at `start`.
-fn place_in(text: &str, start: Place, offset: usize) -> Place {
+/// Returns the line and column of the byte `offset` in a text that begins at `start`.
+/*>>position_at*/ fn place_in(text: &str, start: Place, offset: usize) -> Place {
     let before = &text[..text.floor_char_boundary(offset)];
     match before.rsplit_once('\n') {
         Some((_, last)) => Place { line: start.line + before.matches('\n').count(), column: last.chars().count() + 1 },
@@ -91,15 +91,15 @@ fn place_in(text: &str, start: Place, offset: usize) -> Place {
     }
 }
 
-/// An error in JSON that begins at `start`. The parser counts columns in bytes, and has the place in its message too.
+/// Converts a parse error in `json`, which begins at `start`. `serde_json` counts columns in bytes and repeats the position in its message, so both are adjusted.
 fn json_error(json: &str, start: Place, cause: &serde_json::Error) -> Error {
-    let lines: usize = json.split_inclusive('\n').take(cause.line().saturating_sub(1)).map(str::len).sum();
+    let line_offset: usize = json.split_inclusive('\n').take(cause.line().saturating_sub(1)).map(str::len).sum();
     let message = cause.to_string();
     let message = message.rsplit_once(" at line ").map_or(&*message, |(message, _)| message);
-    error(place_in(json, start, lines + cause.column().saturating_sub(1)), sanitised(message))
+    error(place_in(json, start, line_offset + cause.column().saturating_sub(1)), sanitised(message))
 }
 
-/// A file's words, short and without control characters.
+/// Trims and shortens text from an input file, and replaces its control characters by spaces.
 fn sanitised(text: &str) -> String {
     switchyard_text::shortened(text.trim(), TEXT_MAX).replace(char::is_control, " ")
 }

@@ -4,31 +4,30 @@ use crate::Text;
 use serde::{Deserialize, Serialize};
 use switchyard_history::{History, Question};
 
-/// Nodes, what happened on them, and what they sent to one another. Every `usize` in its parts is a place in `lanes`.
+/// The nodes of a run or trace, their events, and the messages between them. Marks, messages and spans refer to nodes by their index in `lanes`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Recording {
-    /// What times count.
+    /// The unit of all times.
     pub scale: Scale,
-    /// The names of nodes, clients or services; none in a history that comes from a file.
+    /// The names of the nodes, clients or services; empty for a history read from a file.
     pub lanes: Vec<String>,
-    /// In the order of time.
+    /// The point events, in time order.
     pub marks: Vec<Mark>,
-    /// For each mark, the place of the message whose arrival led to it, if one did. Empty where that is not known.
+    /// The index of the message whose arrival caused each mark, if one did. Empty if causes are unknown.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub causes: Vec<Option<usize>>,
-    /// In the order of sending.
+    /// The messages, in order of sending.
     pub messages: Vec<Message>,
-    /// In the order of their beginnings.
+    /// The events with a duration, in order of start time.
     pub spans: Vec<Span>,
-    /// What clients asked and were answered, on the same scale.
+    /// The clients' operations and their results, in the same time unit.
     pub history: Option<History>,
-    /// The model that the history is checked against; without one, the history's own default. A recording with neither
-    /// was not checked at all.
+    /// The model that the history is checked against; `None` selects the history's default. A recording with neither a question nor a history was not checked at all.
     #[serde(skip)]
     pub question: Option<Question>,
     /// A violation that the history does not show, such as two leaders in one term.
     pub broken: Option<ViolatedProperty>,
-    /// Sentences about the whole, such as how many writes were lost.
+    /// General statements about the run, such as how many writes were lost.
     pub facts: Vec<Text>,
 }
 
@@ -36,42 +35,42 @@ pub struct Recording {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Scale {
-    /// That of a file which does not name it.
+    /// An unknown unit, for a file that specifies none.
     #[default]
     Plain,
-    /// Steps of a schedule, from 1. Many things can happen in one step; their order is that of their lists.
+    /// Steps of a schedule, counted from 1. Events within one step are ordered as in their lists.
     Steps,
-    /// Microseconds, as in every run.
+    /// Microseconds, the unit of every simulated run.
     Microseconds,
     /// Nanoseconds.
     Nanoseconds,
 }
 
-/// How something stands out.
+/// The significance of an event, which determines how it is highlighted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Severity {
-    /// Not at all.
+    /// An ordinary event without highlighting.
     #[default]
     Plain,
-    /// As an achievement: a leader is elected, a lock is held.
+    /// A success, such as an elected leader or an acquired lock.
     Good,
-    /// As a fault that the system is meant to survive: a crash, a pause, a refusal.
+    /// A fault that the system is meant to survive, such as a crash, a pause or a refusal.
     Fault,
-    /// As a violation.
+    /// A violation.
     Bad,
 }
 
-/// Something that happens on one node at one moment.
+/// An instantaneous event on one node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Mark {
-    /// Where.
+    /// The node's index in [`Recording::lanes`].
     pub lane: usize,
-    /// When.
+    /// The time of the event.
     pub at: i64,
     /// A few words without the node's name, such as "leads in term 2".
     pub text: Text,
-    /// How it stands out.
+    /// The event's severity.
     pub tone: Severity,
 }
 
@@ -82,31 +81,31 @@ pub struct Message {
     pub from: usize,
     /// The receiver.
     pub to: usize,
-    /// When it left.
+    /// The time of sending.
     pub sent: i64,
-    /// None for one that was lost, or is on its way at the end.
+    /// The time of arrival; `None` if the message was lost or is still in flight at the end.
     pub arrived: Option<i64>,
-    /// Its kind, such as `RequestVote`.
+    /// The message's kind, such as `RequestVote`.
     pub label: String,
 }
 
-/// Something that lasts on one node: a lease, a pause, a span of a trace.
+/// An event with a duration on one node, such as a lease, a pause or a span of a trace.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Span {
-    /// Where.
+    /// The node's index in [`Recording::lanes`].
     pub lane: usize,
-    /// When it begins.
+    /// The start time.
     pub from: i64,
-    /// When it ends.
+    /// The end time.
     pub to: i64,
     /// A few words without the node's name.
     pub text: Text,
-    /// How it stands out.
+    /// The span's severity.
     pub tone: Severity,
 }
 
 impl Span {
-    /// What ends the text of a trace's span that was still open. Its `to` is the end of the trace.
+    /// The suffix of the English text of a trace's span that was still open. The `to` of such a span is the end of the trace.
     pub(crate) const NO_END: &str = " (no end)";
 }
 
@@ -115,21 +114,21 @@ impl Span {
 pub struct ViolatedProperty {
     /// The property's key, such as `election_safety`.
     pub promise: &'static str,
-    /// When it showed.
+    /// The time at which the violation was detected.
     pub at: i64,
-    /// A whole sentence.
+    /// A full sentence that describes the violation.
     pub text: Text,
 }
 
-/// How many of the futures that were sampled from one moment went wrong.
+/// An estimate of a run's failure probability, from random continuations sampled at one time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Chance {
-    /// The moment.
+    /// The time from which the continuations were sampled.
     pub at: i64,
-    /// The futures that went wrong.
+    /// The number of continuations that failed.
     pub hits: u32,
-    /// All futures.
+    /// The total number of continuations.
     pub samples: u32,
-    /// What happened between the moment before and this one.
+    /// The events between the time of the previous estimate and `at`.
     pub causes: Vec<Text>,
 }

@@ -1,7 +1,6 @@
-//! The one writer of SVG: the laboratory's diagrams, the playground's pictures and stills, and the charts of sweeps.
+//! The SVG writer shared by the laboratory's diagrams, the playground's pictures and still images, and the charts of parameter sweeps.
 //!
-//! A [`SvgBuilder`] gathers a tree of [`Element`]s, which is written as text or mirrored into a page. Looks are presentation attributes,
-//! which every viewer understands and a content security policy allows. Numbers are the same on every host.
+//! An [`SvgBuilder`] collects a tree of [`Element`]s, which is written as text or mirrored into a page's DOM. Styles are presentation attributes, which every viewer understands and a content security policy allows. Numbers are formatted identically on every platform.
 
 mod area;
 mod element;

@@ -1,24 +1,24 @@
-//! Times and durations in words. Those in sentences are exact: two different times never read the same.
+//! Formatting of times and durations. Times in sentences are exact, so two different times never read the same.
 
 use crate::{Language, Recording, Scale, Span};
 use switchyard_text::{count, translate};
 
-/// How a recording's times are written.
+/// A formatter for the times of a recording.
 #[derive(Clone, Copy)]
 pub(crate) struct TimeFormat {
     pub scale: Scale,
-    /// How many of the last digits of a plain time stand behind the point.
+    /// The number of trailing digits of a `Scale::Plain` time that are decimal places.
     pub decimals: u32,
     pub language: Language,
 }
 
 impl TimeFormat {
-    pub fn of(recording: &Recording, language: Language) -> Self {
+    /*>>for_recording*/ pub fn of(recording: &Recording, language: Language) -> Self {
         let decimals = recording.history.as_ref().map_or(0, |history| history.decimals);
         Self { scale: recording.scale, decimals, language }
     }
 
-    /// For an axis: `83 ms`, or a bare number.
+    /// Formats `time` for an axis, such as `83 ms` or a bare number.
     pub fn tick(self, time: i64) -> String {
         let nanoseconds = match self.scale {
             Scale::Plain => return format_decimal(time.into(), self.decimals),
@@ -36,15 +36,15 @@ impl TimeFormat {
         format!("{} {unit}", format_decimal(nanoseconds, decimals))
     }
 
-    /// For an axis whose ticks are not round: to about a hundredth of the window, or finer.
-    pub fn rough_tick(self, time: i64, window: (i64, i64)) -> String {
+    /// Formats `time` for an axis whose ticks are not round numbers, rounded to about a hundredth of `window` or finer.
+    /*>>rounded_tick*/ pub fn rough_tick(self, time: i64, window: (i64, i64)) -> String {
         let unit = 10_i64.pow((window.1.abs_diff(window.0) / 100).max(1).ilog10());
-        let is_counted = matches!(self.scale, Scale::Steps) || (self.scale == Scale::Plain && self.decimals == 0);
-        self.tick(if is_counted { time } else { time.saturating_add(unit / 2).div_euclid(unit).saturating_mul(unit) })
+        let is_integral = matches!(self.scale, Scale::Steps) || (self.scale == Scale::Plain && self.decimals == 0);
+        self.tick(if is_integral { time } else { time.saturating_add(unit / 2).div_euclid(unit).saturating_mul(unit) })
     }
 
-    /// For a sentence: `83 ms`, `step 3` or `time 7`. In Chinese it stands between spaces.
-    pub fn moment(self, time: i64) -> String {
+    /// Formats `time` for a sentence, such as `83 ms`, `step 3` or `time 7`. Chinese sentences put spaces around it.
+    /*>>timestamp*/ pub fn moment(self, time: i64) -> String {
         let tick = self.tick(time);
         match self.scale {
             Scale::Plain => translate!(self.language, "time {tick}", "时刻 {tick}"),
@@ -53,7 +53,7 @@ impl TimeFormat {
         }
     }
 
-    /// `5 ms`, `3 steps` or `7 units of time`.
+    /// Formats a duration, such as `5 ms`, `3 steps` or `7 units of time`.
     pub fn duration(self, length: i64) -> String {
         let tick = self.tick(length);
         match (self.scale, self.language) {
@@ -65,7 +65,7 @@ impl TimeFormat {
         }
     }
 
-    /// The duration of a finished span of a trace, to 3 significant digits. Only traces count nanoseconds.
+    /// Formats the duration of a finished span of a trace to 3 significant digits, and returns `None` for other spans. Only traces use nanoseconds.
     pub fn span_duration(self, span: &Span) -> Option<String> {
         let is_measured = self.scale == Scale::Nanoseconds && !span.text.en.ends_with(Span::NO_END);
         is_measured.then(|| match span.to.saturating_sub(span.from) {
@@ -78,8 +78,8 @@ impl TimeFormat {
 fn format_decimal(number: i128, decimals: u32) -> String {
     let decimals = decimals.min(18) as usize;
     let digits = format!("{:0width$}", number.abs(), width = decimals + 1);
-    let (whole, fraction) = digits.split_at(digits.len() - decimals);
+    let (integer, fraction) = digits.split_at(digits.len() - decimals);
     let sign = if number < 0 { "−" } else { "" };
     let fraction = fraction.trim_end_matches('0');
-    format!("{sign}{whole}{}{fraction}", if fraction.is_empty() { "" } else { "." })
+    format!("{sign}{integer}{}{fraction}", if fraction.is_empty() { "" } else { "." })
 }

@@ -1,4 +1,4 @@
-//! Sentences for the findings of the weaker models, of fencing and of transactions.
+//! Sentences that explain violations of the weaker consistency models, of fencing and of transaction isolation.
 
 use crate::Language;
 use crate::labels::{Labels, key_name};
@@ -6,37 +6,37 @@ use switchyard_history::transactions::WriteEvidence;
 use switchyard_history::verdict::{Anomaly, Dependency, Edge, Finding};
 use switchyard_text::{count, translate};
 
-/// The most steps of a cycle that are described.
+/// The maximum number of steps of a cycle that are described.
 const STEPS_MAX: usize = 8;
 
-/// One cycle can be an example of several anomalies. It is described once, as the first and most particular of them.
+/// Returns the findings without repeated cycles. One cycle can exhibit several anomalies, of which only the first, most specific one is kept.
 pub(super) fn distinct(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
     let repeats = |finding: &Finding, earlier: &Finding| match (finding, earlier) {
-        (Finding::Anomaly { edges, .. }, Finding::Anomaly { edges: known, .. }) => {
-            edges.len() == known.len() && edges.iter().take(STEPS_MAX).all(|edge| known.contains(edge))
+        (Finding::Anomaly { edges, .. }, Finding::Anomaly { edges: earlier_edges, .. }) => {
+            edges.len() == earlier_edges.len() && edges.iter().take(STEPS_MAX).all(|edge| earlier_edges.contains(edge))
         }
         _ => false,
     };
-    let is_new = move |&(place, finding): &(usize, &Finding)| !findings[..place].iter().any(|it| repeats(finding, it));
+    let is_new = move |&(index, finding): &(usize, &Finding)| !findings[..index].iter().any(|earlier| repeats(finding, earlier));
     findings.iter().enumerate().filter(is_new).map(|(_, finding)| finding)
 }
 
-/// A clause for the headline.
-pub(super) fn headline(words: &Labels, finding: &Finding) -> String {
-    let language = words.language;
+/// Returns a clause that describes `finding`, for the caption's headline.
+pub(super) fn headline(labels: &Labels, finding: &Finding) -> String {
+    let language = labels.language;
     match *finding {
         Finding::ThinAir { read } => {
-            let read = words.name(read);
+            let read = labels.name(read);
             translate!(language, "{read} returns a value that had not been written", "{read}返回了尚未写入的值")
         }
         Finding::Missed { read, missed } => {
-            let read = words.name(read);
-            let missed = words.name(missed);
+            let read = labels.name(read);
+            let missed = labels.name(missed);
             translate!(language, "{read} misses {missed}", "{read}漏掉了 {missed}")
         }
         Finding::Reordered { earlier, later } => {
-            let earlier = words.name(earlier);
-            let later = words.name(later);
+            let earlier = labels.name(earlier);
+            let later = labels.name(later);
             translate!(language, "the store puts {later} before {earlier}", "存储把 {later}排在了 {earlier}之前")
         }
         Finding::Circle { ref operations } => {
@@ -48,13 +48,13 @@ pub(super) fn headline(words: &Labels, finding: &Finding) -> String {
             )
         }
         Finding::Stale { read, versions, .. } => {
-            let read = words.name(read);
+            let read = labels.name(read);
             let behind = count(versions, "version");
             translate!(language, "{read} is {behind} behind", "{read}落后了 {versions} 个版本")
         }
         Finding::TokenNotHigher { earlier, later } => {
-            let earlier = words.client(earlier);
-            let later = words.client(later);
+            let earlier = labels.client(earlier);
+            let later = labels.client(later);
             translate!(
                 language,
                 "{later} gets no higher token than {earlier} had",
@@ -62,8 +62,8 @@ pub(super) fn headline(words: &Labels, finding: &Finding) -> String {
             )
         }
         Finding::NotFenced { write, token, newer, highest } => {
-            let late = words.client(write);
-            let newer = words.client(newer);
+            let late = labels.client(write);
+            let newer = labels.client(newer);
             translate!(
                 language,
                 "{late} writes with token {token} after {newer} has written with token {highest}",
@@ -76,18 +76,18 @@ pub(super) fn headline(words: &Labels, finding: &Finding) -> String {
     }
 }
 
-pub(super) fn reasons(words: &Labels, finding: &Finding) -> Vec<(String, String)> {
-    let language = words.language;
+pub(super) fn reasons(labels: &Labels, finding: &Finding) -> Vec<(String, String)> {
+    let language = labels.language;
     let reason = match *finding {
         Finding::ThinAir { read } => {
-            let read = words.name(read);
+            let read = labels.name(read);
             let answer =
                 translate!(language, "No write that can precede {read} has it.", "可能先于 {read}的写都没有这个值。");
             (translate!(language, "Where is the value from?", "这个值从何而来？"), answer)
         }
         Finding::Missed { read, missed } => {
-            let read = words.name(read);
-            let missed = words.name(missed);
+            let read = labels.name(read);
+            let missed = labels.name(missed);
             let answer = translate!(
                 language,
                 "No: {read} must see {missed}, but returns an older value.",
@@ -96,9 +96,9 @@ pub(super) fn reasons(words: &Labels, finding: &Finding) -> Vec<(String, String)
             (translate!(language, "May the read lag?", "这次读可以滞后吗？"), answer)
         }
         Finding::Reordered { earlier, later } => {
-            let client = words.client(later);
-            let earlier = words.name(earlier);
-            let later = words.name(later);
+            let client = labels.client(later);
+            let earlier = labels.name(earlier);
+            let later = labels.name(later);
             let answer = translate!(
                 language,
                 "No: {client} knew of {earlier} when it called {later}.",
@@ -107,7 +107,7 @@ pub(super) fn reasons(words: &Labels, finding: &Finding) -> Vec<(String, String)
             (translate!(language, "Are the writes concurrent?", "这两次写是并发的吗？"), answer)
         }
         Finding::Circle { ref operations } => {
-            let names = operations.iter().take(STEPS_MAX).map(|&index| words.name(index));
+            let names = operations.iter().take(STEPS_MAX).map(|&index| labels.name(index));
             let names: Vec<_> = names.chain((operations.len() > STEPS_MAX).then(|| "…".to_owned())).collect();
             let names = names.join(&translate!(language, "; ", "、"));
             let answer = translate!(
@@ -118,8 +118,8 @@ pub(super) fn reasons(words: &Labels, finding: &Finding) -> Vec<(String, String)
             (translate!(language, "Which comes first?", "有最先发生的操作吗？"), answer)
         }
         Finding::Stale { missed, behind, .. } => {
-            let missed = words.name(missed);
-            let behind = words.clock.duration(behind);
+            let missed = labels.name(missed);
+            let behind = labels.clock.duration(behind);
             let answer = translate!(
                 language,
                 "The read began {behind} after the answer to {missed}.",
@@ -128,8 +128,8 @@ pub(super) fn reasons(words: &Labels, finding: &Finding) -> Vec<(String, String)
             (translate!(language, "How long behind?", "落后了多久？"), answer)
         }
         Finding::TokenNotHigher { earlier, later } => {
-            let earlier = words.name(earlier);
-            let later = words.name(later);
+            let earlier = labels.name(earlier);
+            let later = labels.name(later);
             let answer = translate!(
                 language,
                 "Tokens do not show the resource that {later} is newer than {earlier}.",
@@ -138,8 +138,8 @@ pub(super) fn reasons(words: &Labels, finding: &Finding) -> Vec<(String, String)
             (translate!(language, "Why must tokens rise?", "令牌为何必须递增？"), answer)
         }
         Finding::NotFenced { write, newer, highest, .. } => {
-            let write = words.name(write);
-            let newer = words.name(newer);
+            let write = labels.name(write);
+            let newer = labels.name(newer);
             let answer = translate!(
                 language,
                 "The resource had seen token {highest} with {newer}, so it had to refuse {write}.",
@@ -151,43 +151,43 @@ pub(super) fn reasons(words: &Labels, finding: &Finding) -> Vec<(String, String)
             let (name, sentence) = real_time_meaning(finding, language).unwrap_or_else(|| meaning(anomaly, language));
             let head = (translate!(language, "Why {name}?", "为何是{name}？"), sentence);
             let edges = &edges[..edges.len().min(STEPS_MAX)];
-            let in_time = finding.real_time().into_iter().take(STEPS_MAX).map(|step| real_time(words, step));
-            return [head].into_iter().chain(edges.iter().map(|it| edge(words, it, edges))).chain(in_time).collect();
+            let real_time_reasons = finding.real_time().into_iter().take(STEPS_MAX).map(|step| real_time(labels, step));
+            return [head].into_iter().chain(edges.iter().map(|step| edge(labels, step, edges))).chain(real_time_reasons).collect();
         }
     };
     vec![reason]
 }
 
-/// A transaction goes by the name of its client, unless that has another one in the cycle.
-fn edge(words: &Labels, edge: &Edge, cycle: &[Edge]) -> (String, String) {
-    let language = words.language;
+/// Returns a question and an answer that explain one dependency of a cycle. A transaction is named after its client, unless that client has another transaction in the cycle.
+/*>>explain_edge*/ fn edge(labels: &Labels, edge: &Edge, cycle: &[Edge]) -> (String, String) {
+    let language = labels.language;
     let key = key_name(&edge.key);
     let name = |index: usize| {
         let is_sibling =
-            |other: usize| other != index && words.operation(other).client == words.operation(index).client;
-        let client = words.client(index);
+            |other: usize| other != index && labels.operation(other).client == labels.operation(index).client;
+        let client = labels.client(index);
         if cycle.iter().any(|edge| is_sibling(edge.from) || is_sibling(edge.to)) {
-            words.name(index)
+            labels.name(index)
         } else {
             translate!(language, "{client}'s transaction", "{client} 的事务")
         }
     };
     let from = name(edge.from);
     let to = name(edge.to);
-    let (first, second) = match (words.client(edge.from), words.client(edge.to)) {
+    let (first, second) = match (labels.client(edge.from), labels.client(edge.to)) {
         (first, second) if first == second => (from.clone(), to.clone()),
         clients => clients,
     };
-    let order = translate!(language, "Why {first} before {second}?", "为何 {first} 先于 {second}？");
-    let place = translate!(language, "Where?", "发生在哪里？");
+    let order_question = translate!(language, "Why {first} before {second}?", "为何 {first} 先于 {second}？");
+    let location_question = translate!(language, "Where?", "发生在哪里？");
     match edge.dependency {
-        _ if edge.from == edge.to => (place, translate!(language, "In {from}, on {key}.", "在 {from}中，键为 {key}。")),
+        _ if edge.from == edge.to => (location_question, translate!(language, "In {from}, on {key}.", "在 {from}中，键为 {key}。")),
         Dependency::Rr => {
-            (place, translate!(language, "In {from} and {to}, on {key}.", "在 {from}和 {to}中，键为 {key}。"))
+            (location_question, translate!(language, "In {from} and {to}, on {key}.", "在 {from}和 {to}中，键为 {key}。"))
         }
-        Dependency::Ww => (order, write_evidence(words, edge, &from, &to)),
+        Dependency::Ww => (order_question, write_evidence(labels, edge, &from, &to)),
         Dependency::Wr => (
-            order,
+            order_question,
             translate!(
                 language,
                 "wr: {from} writes {key}, and {to} reads that.",
@@ -195,7 +195,7 @@ fn edge(words: &Labels, edge: &Edge, cycle: &[Edge]) -> (String, String) {
             ),
         ),
         Dependency::Rw => (
-            order,
+            order_question,
             translate!(
                 language,
                 "rw: {from} reads {key} and misses a write of {to}.",
@@ -241,10 +241,10 @@ fn write_evidence(labels: &Labels, edge: &Edge, from: &str, to: &str) -> String 
     }
 }
 
-fn real_time(words: &Labels, (earlier, later): (usize, usize)) -> (String, String) {
-    let language = words.language;
-    let earlier = words.name(earlier);
-    let later = words.name(later);
+/*>>explain_real_time_step*/ fn real_time(labels: &Labels, (earlier, later): (usize, usize)) -> (String, String) {
+    let language = labels.language;
+    let earlier = labels.name(earlier);
+    let later = labels.name(later);
     let answer = translate!(
         language,
         "Real time: it is answered before the other is called.",
@@ -253,8 +253,8 @@ fn real_time(words: &Labels, (earlier, later): (usize, usize)) -> (String, Strin
     (translate!(language, "Why {earlier} before {later}?", "为何 {earlier}先于 {later}？"), answer)
 }
 
-/// The name and the sentence of a cycle that needs real time.
-fn real_time_meaning(finding: &Finding, language: Language) -> Option<(String, String)> {
+/// Returns the name and description of `finding`, if it is a cycle that includes real-time edges.
+/*>>describe_real_time_cycle*/ fn real_time_meaning(finding: &Finding, language: Language) -> Option<(String, String)> {
     let name = finding.elle_name().filter(|_| !finding.real_time().is_empty())?;
     let sentence = translate!(
         language,
@@ -264,8 +264,8 @@ fn real_time_meaning(finding: &Finding, language: Language) -> Option<(String, S
     Some((translate!(language, "a cycle with real time ({name})", "含真实时间的环（{name}）"), sentence))
 }
 
-/// An anomaly's name, and a sentence.
-fn meaning(anomaly: Anomaly, language: Language) -> (String, String) {
+/// Returns the name and a one-sentence description of `anomaly`.
+/*>>describe_anomaly*/ fn meaning(anomaly: Anomaly, language: Language) -> (String, String) {
     let [en, zh] = match anomaly {
         Anomaly::G0 => [
             ("a dirty write (G0)", "No order of the transactions explains what became of their writes."),

@@ -1,4 +1,4 @@
-//! Sentences for an operation that fits in no order, and for what rules out each alternative.
+//! Sentences that explain a mismatch, which is an operation that fits into no valid order, and why each possible source of its value is ruled out.
 
 use crate::Scale;
 use crate::labels::Labels;
@@ -6,27 +6,27 @@ use switchyard_history::verdict::{Alternative, Mismatch, Obstacle};
 use switchyard_history::{Action, Consistency, Model, Value, Verdict};
 use switchyard_text::{count, translate};
 
-/// The source that a reader would suspect: the nearest that happened in time, else a failed one, else a late one.
-pub(crate) fn likeliest_source(misfit: &Mismatch) -> Option<&Alternative> {
-    misfit.alternatives.iter().max_by_key(|alternative| match alternative.obstacle {
+/// Returns the source of the value that a reader would suspect first: the nearest write that was early enough, else a failed one, else a late one.
+pub(crate) fn likeliest_source(mismatch: &Mismatch) -> Option<&Alternative> {
+    mismatch.alternatives.iter().max_by_key(|alternative| match alternative.obstacle {
         Obstacle::TooLate => 0,
         Obstacle::Failed => 1,
         Obstacle::Between(_) | Obstacle::OtherAnswers => 2,
     })
 }
 
-/// A clause about the likeliest source of the misfit's value.
-pub(super) fn headline(words: &Labels, misfit: &Mismatch) -> String {
-    let language = words.language;
-    let index = misfit.operation;
-    let client = words.client(index);
-    let value = words.object(index);
-    let name = words.name(index);
-    let nowhere = translate!(language, "{name} fits nowhere", "{name}无处可排");
-    if words.operation(index).action != Action::Read || misfit.needs.is_none() {
-        return nowhere;
+/// Returns a clause for the headline, about the likeliest source of the mismatched operation's value.
+pub(super) fn headline(labels: &Labels, mismatch: &Mismatch) -> String {
+    let language = labels.language;
+    let index = mismatch.operation;
+    let client = labels.client(index);
+    let value = labels.object(index);
+    let name = labels.name(index);
+    let fallback = translate!(language, "{name} fits nowhere", "{name}无处可排");
+    if labels.operation(index).action != Action::Read || mismatch.needs.is_none() {
+        return fallback;
     }
-    match likeliest_source(misfit).map(|alternative| alternative.obstacle) {
+    match likeliest_source(mismatch).map(|alternative| alternative.obstacle) {
         None => {
             translate!(
                 language,
@@ -48,21 +48,21 @@ pub(super) fn headline(words: &Labels, misfit: &Mismatch) -> String {
                 "{client} 读到的 {value} 来自一次失败的写"
             )
         }
-        Some(Obstacle::Between(other)) => reads_after(words, index, other),
-        Some(Obstacle::OtherAnswers) => nowhere,
+        Some(Obstacle::Between(other)) => reads_after(labels, index, other),
+        Some(Obstacle::OtherAnswers) => fallback,
     }
 }
 
-/// Such as `B reads 2 after it has read 3`.
-fn reads_after(words: &Labels, read: usize, other: usize) -> String {
-    let language = words.language;
-    let client = words.client(read);
-    let value = words.object(read);
-    let who = words.client(other);
-    let newer = words.object(other);
-    let name = words.name(other);
-    let same = words.operation(read).client == words.operation(other).client;
-    match (&words.operation(other).action, same) {
+/// Returns a clause such as `B reads 2 after it has read 3`.
+fn reads_after(labels: &Labels, read: usize, other: usize) -> String {
+    let language = labels.language;
+    let client = labels.client(read);
+    let value = labels.object(read);
+    let other_client = labels.client(other);
+    let newer = labels.object(other);
+    let name = labels.name(other);
+    let is_same_client = labels.operation(read).client == labels.operation(other).client;
+    match (&labels.operation(other).action, is_same_client) {
         (Action::Read, true) => {
             translate!(
                 language,
@@ -72,8 +72,8 @@ fn reads_after(words: &Labels, read: usize, other: usize) -> String {
         }
         (Action::Read, false) => translate!(
             language,
-            "{client} reads {value} after {who} has read {newer}",
-            "{who} 已读到 {newer}，{client} 随后却读到 {value}"
+            "{client} reads {value} after {other_client} has read {newer}",
+            "{other_client} 已读到 {newer}，{client} 随后却读到 {value}"
         ),
         (Action::Write(_), true) => {
             translate!(
@@ -84,15 +84,15 @@ fn reads_after(words: &Labels, read: usize, other: usize) -> String {
         }
         (Action::Write(_), false) => translate!(
             language,
-            "{client} reads {value} after {who} has written {newer}",
-            "{who} 已写入 {newer}，{client} 随后却读到 {value}"
+            "{client} reads {value} after {other_client} has written {newer}",
+            "{other_client} 已写入 {newer}，{client} 随后却读到 {value}"
         ),
         _ => translate!(language, "{client} reads {value} after {name}", "{name}之后，{client} 却读到 {value}"),
     }
 }
 
-pub(super) fn summary(words: &Labels, consistency: Consistency, verdict: &Verdict) -> String {
-    let language = words.language;
+pub(super) fn summary(labels: &Labels, consistency: Consistency, verdict: &Verdict) -> String {
+    let language = labels.language;
     let length = verdict.order.len();
     match (length, consistency) {
         _ if verdict.caveat.is_some() => {
@@ -100,10 +100,10 @@ pub(super) fn summary(words: &Labels, consistency: Consistency, verdict: &Verdic
         }
         (0, _) => translate!(language, "No order explains even the first answer.", "连第一个应答都没有顺序能够解释。"),
         (_, Consistency::Sequential) => {
-            let fit = count(length, "operation");
+            let length_text = count(length, "operation");
             translate!(
                 language,
-                "The longest order that keeps each client's program order has {fit}. This one cannot follow.",
+                "The longest order that keeps each client's program order has {length_text}. This one cannot follow.",
                 "保持各客户端自身顺序的最长序列有 {length} 个操作，这个操作无法接在其后。"
             )
         }
@@ -120,43 +120,43 @@ pub(super) fn summary(words: &Labels, consistency: Consistency, verdict: &Verdic
     }
 }
 
-pub(super) fn reasons(words: &Labels, consistency: Consistency, misfit: &Mismatch) -> Vec<(String, String)> {
-    let language = words.language;
-    let key = &words.operation(misfit.operation).key;
-    let Some(needs) = &misfit.needs else {
-        let states: Vec<_> = misfit.states.iter().take(4).map(|state| words.state(key, state)).collect();
+pub(super) fn reasons(labels: &Labels, consistency: Consistency, mismatch: &Mismatch) -> Vec<(String, String)> {
+    let language = labels.language;
+    let key = &labels.operation(mismatch.operation).key;
+    let Some(needed_value) = &mismatch.needs else {
+        let states: Vec<_> = mismatch.states.iter().take(4).map(|state| labels.state(key, state)).collect();
         let states = states.join(&translate!(language, ", or ", "，或 "));
-        let name = words.name(misfit.operation);
+        let name = labels.name(mismatch.operation);
         let answer = translate!(
             language,
             "Orders that come this far end with {states}. None of them explains {name}.",
             "能排到这里的顺序结束于 {states}，都无法解释 {name}。"
         );
         let question = translate!(language, "What is the state by then?", "此时的状态是什么？");
-        return Vec::from_iter((!misfit.states.is_empty()).then_some((question, answer)));
+        return Vec::from_iter((!mismatch.states.is_empty()).then_some((question, answer)));
     };
-    let value = words.state(&Value::Nil, needs);
-    let value = if words.history.model == Model::Lock { format!("“{value}”") } else { value };
+    let value = labels.state(&Value::Nil, needed_value);
+    let value = if labels.history.model == Model::Lock { format!("“{value}”") } else { value };
     let reason = |alternative: &Alternative| {
-        let called = |source| words.clock.moment(words.operation(source).called);
-        let question = match alternative.source.map(|source| (words.name(source), called(source))) {
-            Some((source, at)) if misfit.alternatives.len() > 1 => {
+        let called = |source| labels.clock.moment(labels.operation(source).called);
+        let question = match alternative.source.map(|source| (labels.name(source), called(source))) {
+            Some((source, at)) if mismatch.alternatives.len() > 1 => {
                 translate!(language, "{value} from {source} at {at}?", "{value} 来自 {source}（{at}）？")
             }
             Some((source, _)) => translate!(language, "{value} from {source}?", "{value} 来自 {source}？"),
             None => translate!(language, "{value} from the initial state?", "{value} 是初始值？"),
         };
-        (question, counterargument(words, consistency, misfit.operation, alternative))
+        (question, counterargument(labels, consistency, mismatch.operation, alternative))
     };
-    let mut reasons: Vec<_> = misfit.alternatives.iter().map(reason).collect();
+    let mut reasons: Vec<_> = mismatch.alternatives.iter().map(reason).collect();
     if reasons.is_empty() {
         let answer = translate!(language, "No operation produces it.", "没有任何操作产生这个值。");
         reasons.push((translate!(language, "Where is {value} from?", "{value} 从何而来？"), answer));
-    } else if misfit.alternatives.iter().all(|it| it.source.is_none()) {
+    } else if mismatch.alternatives.iter().all(|alternative| alternative.source.is_none()) {
         let answer =
             translate!(language, "No: no operation writes that value again.", "不可能：没有任何操作再次产生这个值。");
         reasons.push((translate!(language, "{value} from a write?", "{value} 来自某次写？"), answer));
-    } else if names_every_source(words, misfit, needs) {
+    } else if names_every_source(labels, mismatch, needed_value) {
         let answer =
             translate!(language, "No: no other operation writes {value}.", "不可能：没有别的操作写入 {value}。");
         reasons.push((translate!(language, "{value} from another write?", "{value} 来自别的写？"), answer));
@@ -164,8 +164,8 @@ pub(super) fn reasons(words: &Labels, consistency: Consistency, misfit: &Mismatc
     reasons
 }
 
-fn counterargument(words: &Labels, consistency: Consistency, misfit: usize, alternative: &Alternative) -> String {
-    let language = words.language;
+fn counterargument(labels: &Labels, consistency: Consistency, mismatch_index: usize, alternative: &Alternative) -> String {
+    let language = labels.language;
     match alternative.obstacle {
         Obstacle::Failed => translate!(language, "No: that one failed.", "不可能：那个操作失败了。"),
         Obstacle::TooLate => {
@@ -181,11 +181,11 @@ fn counterargument(words: &Labels, consistency: Consistency, misfit: usize, alte
             "不可能：这样的顺序总有别的应答无法解释。"
         ),
         Obstacle::Between(other) => {
-            let name = words.name(other);
-            let client = words.client(misfit);
-            let gap = words.operation(other).answered.map(|at| words.operation(misfit).called.saturating_sub(at));
-            let is_timed = consistency == Consistency::Linearizable && words.clock.scale != Scale::Plain;
-            match gap.filter(|gap| is_timed && *gap > 0).map(|gap| words.clock.duration(gap)) {
+            let name = labels.name(other);
+            let client = labels.client(mismatch_index);
+            let gap = labels.operation(other).answered.map(|at| labels.operation(mismatch_index).called.saturating_sub(at));
+            let is_timed = consistency == Consistency::Linearizable && labels.clock.scale != Scale::Plain;
+            match gap.filter(|gap| is_timed && *gap > 0).map(|gap| labels.clock.duration(gap)) {
                 Some(gap) => translate!(
                     language,
                     "No: {name} comes later, and was answered {gap} before {client} asked.",
@@ -201,14 +201,14 @@ fn counterargument(words: &Labels, consistency: Consistency, misfit: usize, alte
     }
 }
 
-/// A verdict has only the nearest sources of a value that is written often.
-fn names_every_source(words: &Labels, misfit: &Mismatch, needs: &Value) -> bool {
-    let key = &words.operation(misfit.operation).key;
-    let is_named = |index| misfit.alternatives.iter().any(|alternative| alternative.source == Some(index));
-    let is_plain = words.history.model == Model::Register || matches!(needs, Value::Int(_) | Value::Text(_));
-    is_plain
-        && words.history.operations.iter().enumerate().all(|(index, other)| match &other.action {
-            Action::Write(value) | Action::Cas(_, value) => other.key != *key || value != needs || is_named(index),
+/// Returns whether `mismatch` lists every write of `needed_value`. For a value that is written often, it lists only the nearest writes.
+fn names_every_source(labels: &Labels, mismatch: &Mismatch, needed_value: &Value) -> bool {
+    let key = &labels.operation(mismatch.operation).key;
+    let is_named = |index| mismatch.alternatives.iter().any(|alternative| alternative.source == Some(index));
+    let is_simple_value = labels.history.model == Model::Register || matches!(needed_value, Value::Int(_) | Value::Text(_));
+    is_simple_value
+        && labels.history.operations.iter().enumerate().all(|(index, other)| match &other.action {
+            Action::Write(value) | Action::Cas(_, value) => other.key != *key || value != needed_value || is_named(index),
             _ => true,
         })
 }

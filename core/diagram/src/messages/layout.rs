@@ -1,7 +1,6 @@
 //! The vertical layout of a space-time diagram.
 //!
-//! Height keeps the order of time and not its scale: each moment begins below all of the one before, and takes the room
-//! that its words need. Within a moment, what arrives comes before what it causes.
+//! The y axis preserves the order of times but not their scale. Each instant starts below everything of the previous one, and is as tall as its labels require. Within an instant, an arrival comes before the events that it causes.
 
 use super::notes::{self, Note};
 use super::scene::{Columns, Scene};
@@ -9,14 +8,16 @@ use crate::time_format::TimeFormat;
 use crate::{Scale, Severity};
 use std::collections::BTreeMap;
 
-/// The least that an arrow falls, and the room for its label.
+/// The minimum vertical distance between the ends of an arrow.
 const DROP_MIN: f64 = 12.0;
+/// The vertical space for an arrow's label.
 const LABEL_HEIGHT: f64 = 14.0;
-/// Every step has room for its number.
+/// The minimum height of a step, which leaves space for its number.
 const STEP_MIN: f64 = 14.0;
+/// The height of the short stub drawn for a message whose arrival is not shown.
 pub(super) const STUB_DROP: f64 = 10.0;
 
-/// The numbers are places in the scene's lists.
+/// An event to lay out, with its index in the scene's list of messages, spans or marks.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Event {
     Send(usize),
@@ -24,15 +25,16 @@ pub(super) enum Event {
     Begin(usize),
     End(usize),
     Mark(usize),
-    Broken,
+    /*>>Violation*/ Broken,
 }
 
-/// The parts of one moment, in their order.
+/// The order of the events within one instant.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Phase {
     Arrivals,
     Ends,
-    Words,
+    /*>>Notes*/ Words,
+    /// Messages that arrive at the instant at which they are sent, and the events that they cause.
     Chain,
     Sends,
     Last,
@@ -40,86 +42,86 @@ enum Phase {
 
 #[derive(Default)]
 pub(super) struct Layout {
-    /// In the order of the story, with their times.
+    /// The events and their times, in reading order.
     pub events: Vec<(i64, Event)>,
-    pub heights: BTreeMap<Event, f64>,
+    /*>>event_y*/ pub heights: BTreeMap<Event, f64>,
     pub notes: BTreeMap<Event, Note>,
-    /// Each time, and the height at which it begins.
-    pub moments: Vec<(i64, f64)>,
+    /// Each distinct time, with the y coordinate at which it begins.
+    /*>>instants*/ pub moments: Vec<(i64, f64)>,
     pub bottom: f64,
 }
 
-pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, clock: TimeFormat) -> Layout {
+pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, time_format: TimeFormat) -> Layout {
     let mut layout = Layout { events: events(scene), ..Layout::default() };
-    // By column, the height from which it is free, and the last message that it sent.
-    let mut free = vec![top; columns.count];
+    // Track each column's first free y coordinate and the last message that it sent.
+    let mut free_y = vec![top; columns.count];
     let mut last_sent: Vec<Option<usize>> = vec![None; columns.count];
-    let mut reached = top;
-    let moment_min = if clock.scale == Scale::Steps { STEP_MIN } else { 0.0 };
+    let mut max_y = top;
+    let min_instant_height = if time_format.scale == Scale::Steps { STEP_MIN } else { 0.0 };
     for &(time, event) in &layout.events {
         if layout.moments.last().is_none_or(|(last, _)| *last != time) {
-            reached = (reached + 5.0).max(layout.moments.last().map_or(top, |(_, y)| y + moment_min));
-            layout.moments.push((time, reached));
-            free.iter_mut().for_each(|free| *free = free.max(reached + 5.0));
+            max_y = (max_y + 5.0).max(layout.moments.last().map_or(top, |(_, y)| y + min_instant_height));
+            layout.moments.push((time, max_y));
+            free_y.iter_mut().for_each(|free_y| *free_y = free_y.max(max_y + 5.0));
         }
         let (y, end) = match event {
             Event::Send(index) => {
                 let message = scene.messages[index];
                 let column = scene.column(scene.messages[index].from);
-                let is_same = |&last: &usize| {
+                let is_same_broadcast = |&last: &usize| {
                     let last = scene.messages[last];
                     (last.sent, &last.label) == (message.sent, &message.label) && last.to != message.to
                 };
-                let shared = last_sent[column].filter(is_same).and_then(|last| layout.heights.get(&Event::Send(last)));
-                let y = shared
+                let broadcast_y = last_sent[column].filter(is_same_broadcast).and_then(|last| layout.heights.get(&Event::Send(last)));
+                let y = broadcast_y
                     .copied()
-                    .unwrap_or(free[column] + if message.label.is_empty() { 0.0 } else { LABEL_HEIGHT - 5.0 });
+                    .unwrap_or(free_y[column] + if message.label.is_empty() { 0.0 } else { LABEL_HEIGHT - 5.0 });
                 last_sent[column] = Some(index);
                 let end = y + if scene.arrival(message).is_none() { STUB_DROP } else { 0.0 };
-                free[column] = free[column].max(end + LABEL_HEIGHT / 2.0);
+                free_y[column] = free_y[column].max(end + LABEL_HEIGHT / 2.0);
                 (y, end)
             }
             Event::Arrive(index) => {
                 let column = scene.column(scene.messages[index].to);
-                let y = free[column].max(layout.heights.get(&Event::Send(index)).unwrap_or(&top) + DROP_MIN);
-                free[column] = y + 7.0;
+                let y = free_y[column].max(layout.heights.get(&Event::Send(index)).unwrap_or(&top) + DROP_MIN);
+                free_y[column] = y + 7.0;
                 last_sent[column] = None;
                 (y, y)
             }
             Event::End(index) => {
-                let y = free[scene.column(scene.spans[index].lane)];
+                let y = free_y[scene.column(scene.spans[index].lane)];
                 (y, y)
             }
             Event::Begin(_) | Event::Mark(_) => {
-                let (lane, text, tone) = event_label(scene, event, clock);
-                let note = notes::place(columns, scene.column(lane), (&text, tone), &mut free);
+                let (lane, text, severity) = event_label(scene, event, time_format);
+                let note = notes::place(columns, scene.column(lane), (&text, severity), &mut free_y);
                 let span = (note.area.y, note.area.bottom());
                 layout.notes.insert(event, note);
                 span
             }
             Event::Broken => {
-                free.fill(reached + 40.0);
-                (reached + 14.0, reached + 34.0)
+                free_y.fill(max_y + 40.0);
+                (max_y + 14.0, max_y + 34.0)
             }
         };
         layout.heights.insert(event, y);
-        reached = reached.max(end);
+        max_y = max_y.max(end);
     }
-    layout.bottom = reached + 18.0;
+    layout.bottom = max_y + 18.0;
     layout
 }
 
-/// The lane, text and tone of a mark or of a span's beginning. A duration comes first, since a long text is cut.
-fn event_label(scene: &Scene, event: Event, clock: TimeFormat) -> (usize, String, Severity) {
+/// Returns the lane, text and severity of a mark or of a span's beginning. A span's duration comes first, because a long text is truncated.
+fn event_label(scene: &Scene, event: Event, time_format: TimeFormat) -> (usize, String, Severity) {
     match event {
         Event::Mark(index) => {
             let mark = scene.marks[index];
-            (mark.lane, mark.text.of(clock.language).to_owned(), mark.tone)
+            (mark.lane, mark.text.of(time_format.language).to_owned(), mark.tone)
         }
         Event::Begin(index) => {
             let span = scene.spans[index];
-            let duration = clock.span_duration(span).map(|duration| duration + " · ").unwrap_or_default();
-            (span.lane, duration + span.text.of(clock.language), span.tone)
+            let duration = time_format.span_duration(span).map(|duration| duration + " · ").unwrap_or_default();
+            (span.lane, duration + span.text.of(time_format.language), span.tone)
         }
         _ => unreachable!("only marks and beginnings have words"),
     }
@@ -127,10 +129,10 @@ fn event_label(scene: &Scene, event: Event, clock: TimeFormat) -> (usize, String
 
 fn events(scene: &Scene) -> Vec<(i64, Event)> {
     let (from, to) = scene.window;
-    // Messages that arrive in the moment of their sending form a chain, in the order of their list.
-    let instant = scene.messages.iter().enumerate().filter(|(_, it)| scene.arrival(it) == Some(it.sent));
-    let chain_ends: BTreeMap<_, _> = instant.clone().map(|(index, it)| (it.sent, index)).collect();
-    let last_arrivals: BTreeMap<_, _> = instant.map(|(index, it)| ((it.sent, it.to), index)).collect();
+    // Messages that arrive at the instant at which they are sent form a causal chain, in list order.
+    let instant = scene.messages.iter().enumerate().filter(|(_, message)| scene.arrival(message) == Some(message.sent));
+    let chain_ends: BTreeMap<_, _> = instant.clone().map(|(index, message)| (message.sent, index)).collect();
+    let last_arrivals: BTreeMap<_, _> = instant.map(|(index, message)| ((message.sent, message.to), index)).collect();
     let mut events = Vec::new();
     for (index, message) in scene.messages.iter().enumerate() {
         let is_in_chain = chain_ends.get(&message.sent).is_some_and(|end| index <= *end);
@@ -145,7 +147,7 @@ fn events(scene: &Scene) -> Vec<(i64, Event)> {
         let phase = |at| if at == message.sent { Phase::Chain } else { Phase::Arrivals };
         events.extend(scene.arrival(message).map(|at| (at, phase(at), index, Event::Arrive(index))));
     }
-    // Words follow the last message of the chain that reaches their lane, or else precede the chain.
+    // A mark or span follows the last message of the chain that reaches its lane, or else precedes the chain.
     let after_arrivals = |at: i64, lane: usize, event: Event| match last_arrivals.get(&(at, lane)) {
         Some(&message) => (at, Phase::Chain, message, event),
         None => (at, Phase::Words, 0, event),
@@ -157,10 +159,10 @@ fn events(scene: &Scene) -> Vec<(i64, Event)> {
         let phase = if ends > begins { Phase::Ends } else { Phase::Last };
         events.extend((ends <= to).then_some((ends, phase, index, Event::End(index))));
     }
-    events.extend(scene.marks.iter().enumerate().map(|(index, it)| match scene.causes.get(index) {
-        None => after_arrivals(it.at, it.lane, Event::Mark(index)),
-        Some(&Some(cause)) if scene.messages[cause].sent == it.at => (it.at, Phase::Chain, cause, Event::Mark(index)),
-        Some(_) => (it.at, Phase::Words, 0, Event::Mark(index)),
+    events.extend(scene.marks.iter().enumerate().map(|(index, mark)| match scene.causes.get(index) {
+        None => after_arrivals(mark.at, mark.lane, Event::Mark(index)),
+        Some(&Some(cause)) if scene.messages[cause].sent == mark.at => (mark.at, Phase::Chain, cause, Event::Mark(index)),
+        Some(_) => (mark.at, Phase::Words, 0, Event::Mark(index)),
     }));
     events.extend(scene.broken.map(|at| (at, Phase::Last, usize::MAX, Event::Broken)));
     events.sort_unstable();

@@ -7,92 +7,94 @@ use std::ptr;
 
 const BUDGET: WindowBudget = WindowBudget { whole: 240, part: super::PAGE, max: 400 };
 const LANES_MAX: usize = 40;
+/// The number of lanes up to which idle lanes are shown too.
+const FEW_LANES: usize = 7;
 const LANE_WIDTH_MIN: f64 = 30.0;
-/// More messages that never arrive would hide those that do.
+/// The number of undelivered messages above which they are omitted, because they would hide the delivered ones.
 const UNDELIVERED_MAX: usize = 40;
 
-/// The part of a recording that is shown. Every lane that its parts name is in `lanes`.
+/// The part of a recording that is shown. `lanes` includes every lane that its messages, marks and spans refer to.
 pub(super) struct Scene<'r> {
     pub window: (i64, i64),
-    pub whole: (i64, i64),
-    /// Places in the recording's lanes, rising.
+    /*>>full_range*/ pub whole: (i64, i64),
+    /// Indices into the recording's lanes, in ascending order.
     pub lanes: Vec<usize>,
     pub messages: Vec<&'r Message>,
     pub marks: Vec<&'r Mark>,
-    /// For each of `marks`, where the recording knows causes: the place in `messages` of the one that led to it.
+    /// The index in `messages` of the message that caused each of `marks`. Empty if the recording has no causes.
     pub causes: Vec<Option<usize>>,
     pub spans: Vec<&'r Span>,
     /// The time of the violation, if that is within the window.
-    pub broken: Option<i64>,
+    /*>>violation_time*/ pub broken: Option<i64>,
     pub undelivered_left_out: usize,
     pub others_left_out: usize,
 }
 
 impl<'r> Scene<'r> {
-    /// None when nothing happens on any lane.
+    /// Selects the events to show. Returns `None` if no lane has any.
     pub fn new(recording: &'r Recording, cited: &'r [Mark], mut focus: Vec<i64>, options: &Options) -> Option<Self> {
         let exists = |lane: usize| lane < recording.lanes.len();
-        let mut messages: Vec<_> = recording.messages.iter().filter(|it| exists(it.from) && exists(it.to)).collect();
-        let mut marks: Vec<_> = cited.iter().chain(&recording.marks).filter(|it| exists(it.lane)).collect();
-        let mut spans: Vec<_> = recording.spans.iter().filter(|it| exists(it.lane)).collect();
-        let starts = messages.iter().map(|it| it.sent).chain(marks.iter().map(|it| it.at));
-        let mut starts: Vec<_> = starts.chain(spans.iter().map(|it| it.from)).collect();
+        let mut messages: Vec<_> = recording.messages.iter().filter(|message| exists(message.from) && exists(message.to)).collect();
+        let mut marks: Vec<_> = cited.iter().chain(&recording.marks).filter(|mark| exists(mark.lane)).collect();
+        let mut spans: Vec<_> = recording.spans.iter().filter(|span| exists(span.lane)).collect();
+        let starts = messages.iter().map(|message| message.sent).chain(marks.iter().map(|mark| mark.at));
+        let mut starts: Vec<_> = starts.chain(spans.iter().map(|span| span.from)).collect();
         starts.sort_unstable();
-        let broken = recording.broken.as_ref().map(|broken| broken.at);
-        let ends = messages.iter().filter_map(|it| it.arrived).chain(spans.iter().map(|it| it.to)).chain(broken);
-        let whole = (broken.into_iter().fold(*starts.first()?, i64::min), ends.fold(*starts.last()?, i64::max));
+        let violation = recording.broken.as_ref().map(|violation| violation.at);
+        let ends = messages.iter().filter_map(|message| message.arrived).chain(spans.iter().map(|span| span.to)).chain(violation);
+        let full_range = (violation.into_iter().fold(*starts.first()?, i64::min), ends.fold(*starts.last()?, i64::max));
         let first_bad = marks.iter().find(|mark| focus.is_empty() && mark.tone == Severity::Bad).map(|mark| mark.at);
-        focus.extend(broken.or(first_bad));
-        let window = BUDGET.window(&starts, whole, &focus, options.window);
+        focus.extend(violation.or(first_bad));
+        let window = BUDGET.window(&starts, full_range, &focus, options.window);
 
-        let inside = |time: i64| (window.0..=window.1).contains(&time);
-        messages.retain(|it| inside(it.sent) || it.arrived.is_some_and(inside));
-        marks.retain(|it| inside(it.at));
-        spans.retain(|it| it.from <= window.1 && it.to.max(it.from) >= window.0);
-        let undelivered = messages.iter().filter(|it| it.arrived.is_none()).count();
+        let is_in_window = |time: i64| (window.0..=window.1).contains(&time);
+        messages.retain(|message| is_in_window(message.sent) || message.arrived.is_some_and(is_in_window));
+        marks.retain(|mark| is_in_window(mark.at));
+        spans.retain(|span| span.from <= window.1 && span.to.max(span.from) >= window.0);
+        let undelivered = messages.iter().filter(|message| message.arrived.is_none()).count();
         let undelivered_left_out =
             if undelivered > UNDELIVERED_MAX && undelivered < messages.len() { undelivered } else { 0 };
-        messages.retain(|it| it.arrived.is_some() || undelivered_left_out == 0);
-        let all = messages.len() + marks.len() + spans.len();
+        messages.retain(|message| message.arrived.is_some() || undelivered_left_out == 0);
+        let event_count = messages.len() + marks.len() + spans.len();
 
-        // Lanes on which something stands out have the first claim, and idle ones the last.
-        let room = (((f64::from(options.width) - 80.0) / LANE_WIDTH_MIN) as usize).clamp(5, LANES_MAX);
-        let toned = |tone| marks.iter().filter(move |mark| mark.tone == tone).map(|mark| mark.lane);
-        let claims =
-            toned(Severity::Bad).chain(toned(Severity::Fault)).chain(messages.iter().flat_map(|it| [it.from, it.to]));
-        let claims = claims.chain(marks.iter().map(|it| it.lane)).chain(spans.iter().map(|it| it.lane));
-        let idle = (0..recording.lanes.len()).filter(|_| recording.lanes.len() <= 7);
+        // If not all lanes fit, prefer those with violations or faults, and take idle ones last.
+        let max_lanes = (((f64::from(options.width) - 80.0) / LANE_WIDTH_MIN) as usize).clamp(5, LANES_MAX);
+        let lanes_with_severity = |severity| marks.iter().filter(move |mark| mark.tone == severity).map(|mark| mark.lane);
+        let lanes_by_priority =
+            lanes_with_severity(Severity::Bad).chain(lanes_with_severity(Severity::Fault)).chain(messages.iter().flat_map(|message| [message.from, message.to]));
+        let lanes_by_priority = lanes_by_priority.chain(marks.iter().map(|mark| mark.lane)).chain(spans.iter().map(|span| span.lane));
+        let idle = (0..recording.lanes.len()).filter(|_| recording.lanes.len() <= FEW_LANES);
         let mut lanes = BTreeSet::new();
-        for lane in claims.chain(idle) {
-            if lanes.len() < room {
+        for lane in lanes_by_priority.chain(idle) {
+            if lanes.len() < max_lanes {
                 lanes.insert(lane);
             }
         }
-        messages.retain(|it| lanes.contains(&it.from) && lanes.contains(&it.to));
-        marks.retain(|it| lanes.contains(&it.lane));
-        spans.retain(|it| lanes.contains(&it.lane));
-        // A window cannot part what happens at one instant.
+        messages.retain(|message| lanes.contains(&message.from) && lanes.contains(&message.to));
+        marks.retain(|mark| lanes.contains(&mark.lane));
+        spans.retain(|span| lanes.contains(&span.lane));
+        // A time window cannot split the events of one instant, so limit their number separately.
         messages.truncate(BUDGET.max);
         marks.truncate(BUDGET.max);
         spans.truncate(BUDGET.max);
-        let others_left_out = all - messages.len() - marks.len() - spans.len();
+        let others_left_out = event_count - messages.len() - marks.len() - spans.len();
         let lanes = lanes.into_iter().collect();
-        let broken = broken.filter(|at| inside(*at));
+        let violation = violation.filter(|at| is_in_window(*at));
         let cause = |mark: &&Mark| {
-            let (_, cause) = recording.marks.iter().zip(&recording.causes).find(|(it, _)| ptr::eq(*it, *mark))?;
+            let (_, cause) = recording.marks.iter().zip(&recording.causes).find(|(candidate, _)| ptr::eq(*candidate, *mark))?;
             let cause = recording.messages.get((*cause)?)?;
-            messages.iter().position(|it| ptr::eq(*it, cause))
+            messages.iter().position(|candidate| ptr::eq(*candidate, cause))
         };
         let causes = if recording.causes.is_empty() { Vec::new() } else { marks.iter().map(cause).collect() };
         Some(Self {
             window,
-            whole,
+            whole: full_range,
             lanes,
             messages,
             marks,
             causes,
             spans,
-            broken,
+            broken: violation,
             undelivered_left_out,
             others_left_out,
         })
@@ -102,13 +104,13 @@ impl<'r> Scene<'r> {
         self.lanes.partition_point(|shown| *shown < lane)
     }
 
-    /// When a message arrives, if that is shown.
+    /// Returns the arrival time of `message`, unless it never arrives or does so after the visible time range.
     pub fn arrival(&self, message: &Message) -> Option<i64> {
         message.arrived.map(|at| at.max(message.sent)).filter(|at| *at <= self.window.1)
     }
 }
 
-/// The places of the lanes.
+/// The horizontal layout of the lanes, as `count` columns of equal `width`.
 #[derive(Clone, Copy)]
 pub(super) struct Columns {
     pub left: f64,

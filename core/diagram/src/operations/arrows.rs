@@ -1,4 +1,4 @@
-//! Arrows between the operations of a finding.
+//! Arrows for the ordering constraints between the operations of a consistency violation.
 
 use super::JudgedHistory;
 use super::scene::{Bar, Scene};
@@ -7,12 +7,13 @@ use crate::labels::key_name;
 use crate::svg::{Colour, Font, Style};
 use switchyard_history::verdict::Dependency;
 
+/// The control points of a cubic Bézier curve.
 type Curve = [(f64, f64); 4];
 
-/// The arrows whose ends are both shown, each with its label.
-pub(super) fn arrows(case: &JudgedHistory, scene: &Scene) -> Vec<(Curve, String)> {
+/// Returns the curve and label of each arrow whose ends are both visible.
+pub(super) fn arrows(judged: &JudgedHistory, scene: &Scene) -> Vec<(Curve, String)> {
     let bar = |operation| scene.bars.iter().find(|bar| bar.operation == operation);
-    let links = case.index.links.iter().filter(|link| link.from != link.to);
+    let links = judged.index.links.iter().filter(|link| link.from != link.to);
     let arrow = |link: &super::index::Link| {
         let label = link.dependency.as_ref().map_or(String::new(), |(dependency, key)| {
             let kind = match dependency {
@@ -28,15 +29,15 @@ pub(super) fn arrows(case: &JudgedHistory, scene: &Scene) -> Vec<(Curve, String)
     links.filter_map(arrow).collect()
 }
 
-pub(super) fn draw_line(pen: &mut Canvas, curve: Curve) {
-    pen.curve(curve, Style::line(Colour::Bad, 1.8));
-    pen.head(point_at(curve, 0.92), curve[3], Colour::Bad);
+pub(super) fn draw_line(canvas: &mut Canvas, curve: Curve) {
+    canvas.curve(curve, Style::line(Colour::Bad, 1.8));
+    canvas.head(point_at(curve, 0.92), curve[3], Colour::Bad);
 }
 
-pub(super) fn draw_label(pen: &mut Canvas, curve: Curve, label: &str) {
+pub(super) fn draw_label(canvas: &mut Canvas, curve: Curve, label: &str) {
     let font = Font::bold(11.5);
-    let places = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2].map(|part| point_at(curve, part));
-    pen.tag(&places, font, Colour::Bad, &font.cut(label, 90.0));
+    let candidates = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2].map(|fraction| point_at(curve, fraction));
+    canvas.tag(&candidates, font, Colour::Bad, &font.cut(label, 90.0));
 }
 
 fn point_at([a, b, c, d]: Curve, t: f64) -> (f64, f64) {
@@ -45,31 +46,31 @@ fn point_at([a, b, c, d]: Curve, t: f64) -> (f64, f64) {
     (mix(a.0, b.0, c.0, d.0), mix(a.1, b.1, c.1, d.1))
 }
 
-/// Arrows that lead down keep to the left of their bars and those that lead up to the right, so a pair does not merge.
+/// Routes an arrow between two bars. Downward arrows attach left of centre and upward arrows right of centre, so that opposite arrows do not merge.
 fn curve(scene: &Scene, from: &Bar, to: &Bar) -> Curve {
-    let one = from.area;
-    let other = to.area;
+    let source = from.area;
+    let target = to.area;
     if from.row == to.row {
-        let (y, bend) = if one.x < other.x { (one.y - 2.0, -20.0) } else { (one.bottom() + 2.0, 20.0) };
-        let start = one.middle().0;
-        let end = other.middle().0;
+        let (y, bend) = if source.x < target.x { (source.y - 2.0, -20.0) } else { (source.bottom() + 2.0, 20.0) };
+        let start = source.middle().0;
+        let end = target.middle().0;
         return [(start, y), (start, y + bend), (end, y + bend), (end, y)];
     }
-    let is_in_the_way =
-        |bar: &Bar| [from.row, to.row].contains(&bar.row) && one.right() < bar.area.right() && bar.area.x < other.x;
-    if one.right() + 24.0 < other.x && !scene.bars.iter().any(is_in_the_way) {
-        let start = (one.right() + 1.0, one.middle().1);
-        let end = (other.x - 2.0, other.middle().1);
+    let is_obstacle =
+        |bar: &Bar| [from.row, to.row].contains(&bar.row) && source.right() < bar.area.right() && bar.area.x < target.x;
+    if source.right() + 24.0 < target.x && !scene.bars.iter().any(is_obstacle) {
+        let start = (source.right() + 1.0, source.middle().1);
+        let end = (target.x - 2.0, target.middle().1);
         let middle = f64::midpoint(start.0, end.0);
         return [start, (middle, start.1), (middle, end.1), end];
     }
-    let (part, start, end) = if from.row < to.row {
-        (0.3, one.bottom() + 1.0, other.y - 2.0)
+    let (fraction, start, end) = if from.row < to.row {
+        (0.3, source.bottom() + 1.0, target.y - 2.0)
     } else {
-        (0.7, one.y - 1.0, other.bottom() + 2.0)
+        (0.7, source.y - 1.0, target.bottom() + 2.0)
     };
-    let start = (one.x + one.width * part, start);
-    let end = (other.x + other.width * part, end);
+    let start = (source.x + source.width * fraction, start);
+    let end = (target.x + target.width * fraction, end);
     let middle = f64::midpoint(start.1, end.1);
     [start, (start.0, middle), (end.0, middle), end]
 }

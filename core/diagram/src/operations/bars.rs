@@ -1,4 +1,4 @@
-//! One bar: its shape, its label and its sentence.
+//! The bar that represents one operation: its shape, label and description.
 
 use super::JudgedHistory;
 use super::scene::{Bar, Scene, end};
@@ -9,34 +9,34 @@ use switchyard_text::translate;
 
 pub(super) const FONT: Font = Font::bold(12.0);
 pub(super) const LINE_HEIGHT: f64 = 15.0;
-/// The most lines on the bar of a transaction.
+/// The maximum number of text lines on the bar of a transaction.
 const LINES_MAX: usize = 4;
-/// In a picture of at most so many bars, and a quarter as many rows, a verb may stand above its value.
+/// The number of bars up to which a label may put its verb above its value, provided there are at most a quarter as many rows.
 const FEW_BARS: usize = 40;
 
-/// How a bar looks. Each kind differs from the others in more than its colour.
+/// The appearance of a bar. Each kind differs from the others in more than its colour.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Kind {
-    /// Filled.
-    Changes,
-    /// Outlined.
-    Looks,
-    /// Dashed: without an answer, or without one at the line.
+    /// An operation that changes the state, drawn filled.
+    /*>>Mutating*/ Changes,
+    /// An operation that changes nothing, drawn outlined.
+    /*>>ReadOnly*/ Looks,
+    /// An operation that is never answered, or not by the time of the violation, drawn dashed.
     Open,
-    /// Struck out.
+    /// A failed operation, drawn struck out.
     Failed,
-    /// Thickly outlined in red.
+    /// An operation that violates the model, drawn with a thick red outline.
     Culprit,
 }
 
-pub(super) fn kind(case: &JudgedHistory, scene: &Scene, bar: &Bar) -> Kind {
-    let operation = case.words.operation(bar.operation);
-    let straddles = scene.line.is_some_and(|line| operation.called <= line && line < end(operation));
+pub(super) fn kind(judged: &JudgedHistory, scene: &Scene, bar: &Bar) -> Kind {
+    let operation = judged.words.operation(bar.operation);
+    let spans_violation = scene.line.is_some_and(|time| operation.called <= time && time < end(operation));
     match operation.outcome {
-        _ if case.index.culprits.contains(&bar.operation) => Kind::Culprit,
+        _ if judged.index.culprits.contains(&bar.operation) => Kind::Culprit,
         Outcome::Failed => Kind::Failed,
         Outcome::Unknown => Kind::Open,
-        Outcome::Ok(_) if straddles && bar.place.is_none() => Kind::Open,
+        Outcome::Ok(_) if spans_violation && bar.place.is_none() => Kind::Open,
         Outcome::Ok(_) if changes_state(operation) => Kind::Changes,
         Outcome::Ok(_) => Kind::Looks,
     }
@@ -50,88 +50,88 @@ pub(super) fn changes_state(operation: &Operation) -> bool {
     }
 }
 
-/// The whole label, with the token that a write carries.
-pub(super) fn label(case: &JudgedHistory, operation: usize) -> String {
-    let label = case.words.label(operation);
-    match case.index.tokens.get(&operation) {
-        Some((token, _)) => translate!(case.words.language, "{label}, token {token}", "{label}, 令牌 {token}"),
+/// Returns the full label of `operation`, including the fencing token of a write.
+pub(super) fn label(judged: &JudgedHistory, operation: usize) -> String {
+    let label = judged.words.label(operation);
+    match judged.index.tokens.get(&operation) {
+        Some((token, _)) => translate!(judged.words.language, "{label}, token {token}", "{label}, 令牌 {token}"),
         None => label,
     }
 }
 
-/// The lines of the longest label that fits on the bar, and whether that is the whole one.
-pub(super) fn lines(case: &JudgedHistory, scene: &Scene, bar: &Bar) -> (Vec<String>, bool) {
-    let words = case.words;
+/// Returns the lines of the longest label that fits on `bar`, and whether that label is complete.
+pub(super) fn lines(judged: &JudgedHistory, scene: &Scene, bar: &Bar) -> (Vec<String>, bool) {
+    let labels = judged.words;
     let operation = bar.operation;
-    let room = label_area(scene, bar).width - 5.0;
-    let whole = label(case, operation);
-    let parts: Vec<_> = whole.split(", ").map(str::to_owned).collect();
-    let mut forms = vec![vec![whole.clone()]];
+    let max_width = label_area(scene, bar).width - 5.0;
+    let full_label = label(judged, operation);
+    let parts: Vec<_> = full_label.split(", ").map(str::to_owned).collect();
+    let mut forms = vec![vec![full_label.clone()]];
     forms.extend((parts.len() <= LINES_MAX).then(|| parts.clone()));
     let may_stack = scene.bars.len() <= FEW_BARS
         && scene.rows.len() <= FEW_BARS / 4
         && parts.len() <= 2
         && label_area(scene, bar) == bar.area;
-    if let Some((verb, object)) = parts[0].split_once(' ').filter(|_| may_stack) {
-        forms.push([verb, object].into_iter().map(str::to_owned).chain(parts[1..].iter().cloned()).collect());
+    if let Some((verb, operand)) = parts[0].split_once(' ').filter(|_| may_stack) {
+        forms.push([verb, operand].into_iter().map(str::to_owned).chain(parts[1..].iter().cloned()).collect());
     }
-    let complete = forms.len();
-    let object = words.object(operation);
-    let value = words.value(operation);
-    forms.extend([words.label(operation), object.clone(), object.replace(" = ", "=")].map(|line| vec![line]));
-    forms.extend((!words.keyed).then(|| vec![value]));
-    let fits = |form: &Vec<String>| form.iter().all(|line| !line.is_empty() && FONT.width(line) <= room);
+    let complete_form_count = forms.len();
+    let operand = labels.object(operation);
+    let value = labels.value(operation);
+    forms.extend([labels.label(operation), operand.clone(), operand.replace(" = ", "=")].map(|line| vec![line]));
+    forms.extend((!labels.keyed).then(|| vec![value]));
+    let fits = |form: &Vec<String>| form.iter().all(|line| !line.is_empty() && FONT.width(line) <= max_width);
     match forms.iter().position(fits) {
-        Some(found) => (forms.swap_remove(found), found < complete),
-        None if room > 70.0 => (vec![FONT.cut(&whole, room)], false),
+        Some(found) => (forms.swap_remove(found), found < complete_form_count),
+        None if max_width > 70.0 => (vec![FONT.cut(&full_label, max_width)], false),
         None => (Vec::new(), false),
     }
 }
 
-/// Where a bar's label stands: on the wider side of the line, if that crosses it.
+/// Returns the area for a bar's label. If the violation line crosses the bar, this is the wider side.
 fn label_area(scene: &Scene, bar: &Bar) -> Area {
     let area = bar.area;
-    match scene.line.map(|line| scene.axis.x(line)).filter(|x| area.x < *x && *x < area.right() - 1.0) {
+    match scene.line.map(|time| scene.axis.x(time)).filter(|x| area.x < *x && *x < area.right() - 1.0) {
         Some(x) if x > area.middle().0 => Area { width: x - area.x, ..area },
         Some(x) => Area { x, width: area.right() - x, ..area },
         None => area,
     }
 }
 
-pub(super) fn draw(pen: &mut Canvas, scene: &Scene, bar: &Bar, (kind, colour): (Kind, Colour), lines: &[String]) {
+pub(super) fn draw(canvas: &mut Canvas, scene: &Scene, bar: &Bar, (kind, colour): (Kind, Colour), lines: &[String]) {
     let area = bar.area;
-    let paper = Style::fill(Colour::Panel);
-    let edge = if area.width < 12.0 { 1.2 } else { 1.8 };
-    let (look, letters) = match kind {
-        Kind::Changes => (Style::fill(colour).edge(colour, edge), Colour::OnClass),
-        Kind::Looks => (paper.edge(colour, edge), Colour::Text),
+    let background = Style::fill(Colour::Panel);
+    let stroke_width = if area.width < 12.0 { 1.2 } else { 1.8 };
+    let (style, text_colour) = match kind {
+        Kind::Changes => (Style::fill(colour).edge(colour, stroke_width), Colour::OnClass),
+        Kind::Looks => (background.edge(colour, stroke_width), Colour::Text),
         Kind::Open => {
-            (paper.edge(if bar.place.is_some() { colour } else { Colour::Strong }, 1.4).dash("4 3"), Colour::Soft)
+            (background.edge(if bar.place.is_some() { colour } else { Colour::Strong }, 1.4).dash("4 3"), Colour::Soft)
         }
-        Kind::Failed => (paper.edge(Colour::Strong, 1.0), Colour::Soft),
+        Kind::Failed => (background.edge(Colour::Strong, 1.0), Colour::Soft),
         Kind::Culprit => (Style::fill(Colour::BadWash).edge(Colour::Bad, 3.0), Colour::Bad),
     };
-    pen.rect(area, (area.width / 4.0).min(3.0), look);
+    canvas.rect(area, (area.width / 4.0).min(3.0), style);
     if kind == Kind::Failed {
-        pen.polyline(&[(area.x, area.bottom()), (area.right(), area.y)], Style::line(Colour::Strong, 1.0));
+        canvas.polyline(&[(area.x, area.bottom()), (area.right(), area.y)], Style::line(Colour::Strong, 1.0));
     }
     let (x, y) = label_area(scene, bar).middle();
-    for (place, line) in lines.iter().enumerate() {
-        let offset = place as f64 - (lines.len() - 1) as f64 / 2.0;
-        pen.centred((x, y + offset * LINE_HEIGHT), FONT, letters, line);
+    for (line_index, line) in lines.iter().enumerate() {
+        let offset = line_index as f64 - (lines.len() - 1) as f64 / 2.0;
+        canvas.centred((x, y + offset * LINE_HEIGHT), FONT, text_colour, line);
     }
-    pen.take(area);
+    canvas.take(area);
 }
 
-pub(super) fn sentence(case: &JudgedHistory, bar: &Bar) -> String {
-    let words = case.words;
-    let language = case.words.language;
-    let operation = words.operation(bar.operation);
-    let client = words.client(bar.operation);
-    let label = label(case, bar.operation);
-    let from = words.clock.moment(operation.called);
-    let to = words.clock.moment(end(operation));
-    let what = match operation.outcome {
+pub(super) fn sentence(judged: &JudgedHistory, bar: &Bar) -> String {
+    let labels = judged.words;
+    let language = judged.words.language;
+    let operation = labels.operation(bar.operation);
+    let client = labels.client(bar.operation);
+    let label = label(judged, bar.operation);
+    let from = labels.clock.moment(operation.called);
+    let to = labels.clock.moment(end(operation));
+    let description = match operation.outcome {
         Outcome::Ok(_) => {
             translate!(language, "{client}: {label}, from {from} to {to}.", "{client}：{label}，{from} 至 {to}。")
         }
@@ -150,15 +150,15 @@ pub(super) fn sentence(case: &JudgedHistory, bar: &Bar) -> String {
             )
         }
     };
-    let place =
+    let order_sentence =
         bar.place.map(|(number, _)| translate!(language, "Number {number} in the order.", "排在第 {number} 位。"));
-    let role = match &case.verdict.misfit {
-        Some(misfit) if misfit.operation == bar.operation => translate!(language, "It fits nowhere.", "它无处可排。"),
-        _ if case.index.culprits.contains(&bar.operation) => {
+    let role = match &judged.verdict.misfit {
+        Some(mismatch) if mismatch.operation == bar.operation => translate!(language, "It fits nowhere.", "它无处可排。"),
+        _ if judged.index.culprits.contains(&bar.operation) => {
             translate!(language, "It violates the model.", "它违反了一致性模型。")
         }
-        _ if case.index.names(bar.operation) => translate!(language, "The explanation names it.", "解释中提到了它。"),
+        _ if judged.index.names(bar.operation) => translate!(language, "The explanation names it.", "解释中提到了它。"),
         _ => String::new(),
     };
-    language.paragraph([what, place.unwrap_or_default(), role])
+    language.paragraph([description, order_sentence.unwrap_or_default(), role])
 }

@@ -1,4 +1,4 @@
-//! Faults that last, such as a pause, along the row of the client that they befall. They explain its silence.
+//! Faults with a duration, such as a pause, drawn along the row of the affected client to explain why it is inactive.
 
 use super::JudgedHistory;
 use super::scene::Scene;
@@ -10,14 +10,14 @@ use switchyard_text::{shortened, translate};
 const FAULTS_MAX: usize = 20;
 const FONT: Font = Font::bold(11.5);
 
-/// A span, and the row that has the name of its lane.
+/// A fault's time span, and the row of the client that has the same name as the span's lane.
 pub(super) struct Fault<'r> {
     span: &'r Span,
     pub row: usize,
 }
 
-pub(super) fn faults<'r>(recording: &'r Recording, case: &JudgedHistory, scene: &Scene) -> Vec<Fault<'r>> {
-    let rows: Vec<_> = scene.rows.iter().map(|&client| case.words.row(client)).collect();
+pub(super) fn faults<'r>(recording: &'r Recording, judged: &JudgedHistory, scene: &Scene) -> Vec<Fault<'r>> {
+    let rows: Vec<_> = scene.rows.iter().map(|&client| judged.words.row(client)).collect();
     let is_shown =
         |span: &&Span| span.tone == Severity::Fault && span.from < scene.window.1 && span.to > scene.window.0;
     let fault = |span: &'r Span| {
@@ -28,27 +28,27 @@ pub(super) fn faults<'r>(recording: &'r Recording, case: &JudgedHistory, scene: 
 }
 
 impl Fault<'_> {
-    pub fn stop(&self, case: &JudgedHistory, scene: &Scene, id: usize) -> Stop {
-        let words = case.words;
+    pub fn stop(&self, judged: &JudgedHistory, scene: &Scene, id: usize) -> Stop {
+        let labels = judged.words;
         let span = self.span;
-        let client = words.row(scene.rows[self.row]);
-        let text = shortened(span.text.of(words.language), 300);
-        let from = words.clock.moment(span.from);
-        let to = words.clock.moment(span.to);
+        let client = labels.row(scene.rows[self.row]);
+        let text = shortened(span.text.of(labels.language), 300);
+        let from = labels.clock.moment(span.from);
+        let to = labels.clock.moment(span.to);
         let sentence =
-            translate!(words.language, "{client}: {text}, from {from} to {to}.", "{client}：{text}，{from} 至 {to}。");
+            translate!(labels.language, "{client}: {text}, from {from} to {to}.", "{client}：{text}，{from} 至 {to}。");
         Stop { id, row: self.row, at: span.from, sentence }
     }
 
-    pub fn draw_line(&self, pen: &mut Canvas, scene: &Scene, y: f64) {
+    pub fn draw_line(&self, canvas: &mut Canvas, scene: &Scene, y: f64) {
         let ends = [self.span.from, self.span.to].map(|time| (scene.axis.x(time), y));
-        pen.polyline(&ends, Style::line(Colour::of(Severity::Fault), 5.0).dash("2 3"));
+        canvas.polyline(&ends, Style::line(Colour::of(Severity::Fault), 5.0).dash("2 3"));
     }
 
-    pub fn draw_label(&self, pen: &mut Canvas, case: &JudgedHistory, scene: &Scene, y: f64) {
+    pub fn draw_label(&self, canvas: &mut Canvas, judged: &JudgedHistory, scene: &Scene, y: f64) {
         let from = scene.axis.x(self.span.from);
         let to = scene.axis.x(self.span.to);
-        let label = FONT.cut(&shortened(self.span.text.of(case.words.language), 60), (to - from).max(50.0));
-        pen.tag(&[0.5, 0.3, 0.7].map(|part| (from + (to - from) * part, y)), FONT, Colour::of(Severity::Fault), &label);
+        let label = FONT.cut(&shortened(self.span.text.of(judged.words.language), 60), (to - from).max(50.0));
+        canvas.tag(&[0.5, 0.3, 0.7].map(|fraction| (from + (to - from) * fraction, y)), FONT, Colour::of(Severity::Fault), &label);
     }
 }

@@ -6,21 +6,21 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_history::verdict::{Dependency, Finding, Obstacle};
 use switchyard_history::{Action, Consistency, History, Operation, Value, Verdict};
 
-/// The most arrows of a picture.
+/// The maximum number of arrows in a picture.
 const LINKS_MAX: usize = 24;
 
-/// Every `usize` here is a place in the history's operations.
+/// Data derived from a history and its verdict for drawing. Every `usize` is an index into the history's operations.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct HistoryIndex {
-    /// That of the first culprit, and then the others in their order.
+    /// The history's keys: that of the first violating operation, then the others in sorted order.
     pub keys: Vec<Value>,
-    /// By operation, the colour of its value. It does not change when the window moves.
+    /// The colour of each operation's value, independent of the visible time range.
     pub colours: Vec<Colour>,
-    /// By operation, the fencing token that a write carries, and the operation that got it.
+    /// A map from each write to its fencing token and the operation that acquired the token.
     pub tokens: BTreeMap<usize, (i64, usize)>,
-    /// The operations that violate the model; the headline's is the first.
+    /// The operations that violate the model, starting with the one in the caption's headline.
     pub culprits: Vec<usize>,
-    /// Other operations that the story names.
+    /// The other operations that the caption mentions.
     pub witnesses: BTreeSet<usize>,
     pub links: Vec<Link>,
 }
@@ -30,16 +30,16 @@ pub(crate) struct HistoryIndex {
 pub(crate) struct Link {
     pub from: usize,
     pub to: usize,
-    /// Between transactions, the kind of dependency and its key.
+    /// The kind of dependency and its key, for a link between transactions.
     pub dependency: Option<(Dependency, Value)>,
 }
 
 impl HistoryIndex {
     pub fn new(history: &History, consistency: Consistency, verdict: &Verdict) -> Self {
         let mut index = Self { colours: colours(history), ..Self::default() };
-        if let Some(misfit) = &verdict.misfit {
-            index.culprits.push(misfit.operation);
-            if let Some(alternative) = likeliest_source(misfit) {
+        if let Some(mismatch) = &verdict.misfit {
+            index.culprits.push(mismatch.operation);
+            if let Some(alternative) = likeliest_source(mismatch) {
                 index.witnesses.extend(alternative.source);
                 if let Obstacle::Between(other) = alternative.obstacle {
                     index.witnesses.insert(other);
@@ -61,7 +61,7 @@ impl HistoryIndex {
         index
     }
 
-    pub fn names(&self, operation: usize) -> bool {
+    /*>>is_mentioned*/ pub fn names(&self, operation: usize) -> bool {
         self.culprits.contains(&operation) || self.witnesses.contains(&operation)
     }
 
@@ -99,15 +99,15 @@ impl HistoryIndex {
     }
 
     fn add_link(&mut self, link: Link) {
-        let is_known = self.links.iter().any(|known| (known.from, known.to) == (link.from, link.to));
-        if self.links.len() < LINKS_MAX && !is_known {
+        let is_duplicate = self.links.iter().any(|existing| (existing.from, existing.to) == (link.from, link.to));
+        if self.links.len() < LINKS_MAX && !is_duplicate {
             self.culprits.push(link.to);
             self.links.push(link);
         }
     }
 }
 
-/// Values take the colours in turn, key by key, in the order of their first mention. The initial value is grey.
+/// Returns a colour for each operation. The values of each key cycle through the palette in order of first appearance. The initial value is grey.
 fn colours(history: &History) -> Vec<Colour> {
     let mut keys: BTreeMap<&Value, BTreeMap<&Value, Colour>> = BTreeMap::new();
     let mut colours = Vec::with_capacity(history.operations.len());
@@ -129,7 +129,7 @@ fn value(operation: &Operation) -> Option<&Value> {
     }
 }
 
-/// A write carries the last token of its client.
+/// Maps each write to the fencing token that its client acquired last, and to the acquiring operation.
 fn tokens(history: &History) -> BTreeMap<usize, (i64, usize)> {
     let mut held = BTreeMap::new();
     let mut tokens = BTreeMap::new();

@@ -9,9 +9,9 @@ use crate::window;
 use std::collections::BTreeSet;
 use switchyard_text::translate;
 
-pub(super) fn shapes(case: &JudgedHistory, scene: &Scene, plan: &RowLayout) -> Vec<String> {
-    let language = case.words.language;
-    let kinds: BTreeSet<_> = scene.bars.iter().map(|bar| bars::kind(case, scene, bar)).collect();
+pub(super) fn shapes(judged: &JudgedHistory, scene: &Scene, layout: &RowLayout) -> Vec<String> {
+    let language = judged.words.language;
+    let kinds: BTreeSet<_> = scene.bars.iter().map(|bar| bars::kind(judged, scene, bar)).collect();
     let explain = |kind| match kind {
         Kind::Changes => translate!(language, "Filled: changes the state.", "实心：改变状态。"),
         Kind::Looks => translate!(language, "Outlined: changes nothing.", "空心：不改变状态。"),
@@ -22,24 +22,24 @@ pub(super) fn shapes(case: &JudgedHistory, scene: &Scene, plan: &RowLayout) -> V
         Kind::Failed => translate!(language, "Struck out: failed.", "斜线：失败。"),
         Kind::Culprit => translate!(language, "Thick red edge: violates the model.", "红色粗框：违反一致性模型。"),
     };
-    let points = if plan.has_numbers {
+    let points = if layout.has_numbers {
         translate!(language, "Number: place in the order.", "数字：在顺序中的位置。")
     } else {
         translate!(language, "Dot: takes effect.", "圆点：生效的时刻。")
     };
-    kinds.into_iter().map(explain).chain((!plan.points.is_empty()).then_some(points)).collect()
+    kinds.into_iter().map(explain).chain((!layout.points.is_empty()).then_some(points)).collect()
 }
 
-pub(super) fn omissions(case: &JudgedHistory, scene: &Scene) -> Vec<String> {
-    let language = case.words.language;
-    let keys = case.index.keys.len();
+pub(super) fn omissions(judged: &JudgedHistory, scene: &Scene) -> Vec<String> {
+    let language = judged.words.language;
+    let keys = judged.index.keys.len();
     let left_out = scene.left_out;
     let key = scene.key.filter(|_| keys > 1).map(key_name);
     let sentences = [
         (!scene.axis.is_to_scale())
             .then(|| translate!(language, "The time axis is not to scale.", "时间轴只保持先后，不按比例。")),
         key.map(|key| translate!(language, "Key {key}, one of {keys}.", "图中为键 {key}，共 {keys} 个键。")),
-        Some(window::describe(case.words.clock, scene.window, scene.whole)),
+        Some(window::describe(judged.words.clock, scene.window, scene.whole)),
         (left_out > 0)
             .then(|| translate!(language, "Operations left out: {left_out}.", "另有 {left_out} 个操作未画出。")),
     ];

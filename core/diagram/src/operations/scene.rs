@@ -14,80 +14,80 @@ pub(super) const ROW_FONT: Font = Font::bold(13.0);
 
 /// The part of a history that is shown.
 pub(super) struct Scene<'h> {
-    /// None when all keys are shown.
+    /// The key that is shown; `None` if all keys are.
     pub key: Option<&'h Value>,
     pub window: (i64, i64),
-    pub whole: (i64, i64),
-    /// Clients, from the top.
+    /*>>full_range*/ pub whole: (i64, i64),
+    /// The client index of each row, from top to bottom.
     pub rows: Vec<usize>,
-    /// In the order of their calls.
+    /// The bars, in order of call time.
     pub bars: Vec<Bar>,
-    /// How many operations within the window have no bar.
+    /// The number of operations within the window that have no bar.
     pub left_out: usize,
     pub axis: Axis,
-    /// The answer after which no order is left.
-    pub line: Option<i64>,
+    /// The response time after which no valid order exists.
+    /*>>violation_time*/ pub line: Option<i64>,
 }
 
 pub(super) struct Bar {
     pub operation: usize,
     pub row: usize,
-    /// Its place in the order, from 1, and the moment at which it takes effect.
-    pub place: Option<(usize, Option<i64>)>,
-    /// The height is set when the rows' is known.
+    /// The operation's position in the verdict's order, counted from 1, and the time at which it takes effect.
+    /*>>order_position*/ pub place: Option<(usize, Option<i64>)>,
+    /// The bar's rectangle. Its y coordinate and height are set later, when the rows are laid out.
     pub area: Area,
 }
 
 impl<'h> Scene<'h> {
-    pub fn new(case: &JudgedHistory<'h>, options: &Options, width: f64) -> Self {
-        let operations = &case.words.history.operations;
-        let index = case.index;
-        let key = case.key(options);
+    pub fn new(judged: &JudgedHistory<'h>, options: &Options, width: f64) -> Self {
+        let operations = &judged.words.history.operations;
+        let index = judged.index;
+        let key = judged.key(options);
         let is_shown = |&operation: &usize| key.is_none_or(|key| operations[operation].key == *key);
-        let all: Vec<_> = (0..operations.len()).filter(is_shown).collect();
-        let mut starts: Vec<_> = all.iter().map(|&operation| operations[operation].called).collect();
+        let candidates: Vec<_> = (0..operations.len()).filter(is_shown).collect();
+        let mut starts: Vec<_> = candidates.iter().map(|&operation| operations[operation].called).collect();
         starts.sort_unstable();
-        let ends = all.iter().map(|&operation| end(&operations[operation]));
-        let whole = (starts[0], ends.fold(starts[0], i64::max));
+        let ends = candidates.iter().map(|&operation| end(&operations[operation]));
+        let full_range = (starts[0], ends.fold(starts[0], i64::max));
         let budget = WindowBudget { whole: 120, part: super::page_size(width), max: BARS_MAX };
-        let focus = if index.culprits.iter().any(is_shown) { case.focus() } else { Vec::new() };
-        let window = budget.window(&starts, whole, &focus, options.window);
+        let focus = if index.culprits.iter().any(is_shown) { judged.focus() } else { Vec::new() };
+        let window = budget.window(&starts, full_range, &focus, options.window);
 
-        let mut places = vec![None; operations.len()];
-        for (place, point) in case.verdict.order.iter().filter(|point| is_shown(&point.operation)).enumerate() {
-            places[point.operation] = Some((place + 1, point.at));
+        let mut order_positions = vec![None; operations.len()];
+        for (position, point) in judged.verdict.order.iter().filter(|point| is_shown(&point.operation)).enumerate() {
+            order_positions[point.operation] = Some((position + 1, point.at));
         }
-        // An operation without an answer lasts for ever: an old one is shown only where the order or the story uses it.
+        // An unanswered operation never ends, so one called before the window is shown only if the order or the caption uses it.
         let is_inside = |&operation: &usize| {
-            let effect = places[operation].and_then(|(_, at)| at).unwrap_or(i64::MIN);
+            let effect = order_positions[operation].and_then(|(_, at)| at).unwrap_or(i64::MIN);
             let Operation { called, answered, .. } = operations[operation];
             let last = answered.unwrap_or(if index.names(operation) { i64::MAX } else { effect.max(called) });
-            let only_touches = called == window.1 && window.1 < whole.1 && window.0 < window.1;
+            let only_touches = called == window.1 && window.1 < full_range.1 && window.0 < window.1;
             called <= window.1 && last >= window.0 && !only_touches
         };
-        let inside: Vec<_> = all.into_iter().filter(is_inside).collect();
-        let (rows, kept) = select_visible(case, &inside);
+        let in_window: Vec<_> = candidates.into_iter().filter(is_inside).collect();
+        let (rows, visible) = select_visible(judged, &in_window);
 
-        let names = rows.iter().map(|&client| case.words.row(client)).chain([case.band_name(key)]);
+        let names = rows.iter().map(|&client| judged.words.row(client)).chain([judged.band_name(key)]);
         let left = names.map(|name| ROW_FONT.width(&name)).fold(8.0, f64::max).min(width * 0.18) + 10.0;
-        let axis = axis(case, &kept, window, (left, width - 4.0));
+        let axis = axis(judged, &visible, window, (left, width - 4.0));
         let row = |operation: usize| rows.partition_point(|client| *client < operations[operation].client);
         let bar = |&operation: &usize| Bar {
             operation,
             row: row(operation),
-            place: places[operation],
+            place: order_positions[operation],
             area: Area::default(),
         };
-        let misfit = case.verdict.misfit.as_ref().map(|misfit| misfit.operation).filter(is_shown);
-        let line = misfit.filter(|_| case.consistency == Consistency::Linearizable).map(|it| end(&operations[it]));
-        let bars = kept.iter().map(bar).collect();
-        let left_out = inside.len() - kept.len();
-        let mut scene = Self { key, window, whole, rows, bars, left_out, axis, line };
+        let mismatch = judged.verdict.misfit.as_ref().map(|mismatch| mismatch.operation).filter(is_shown);
+        let violation_time = mismatch.filter(|_| judged.consistency == Consistency::Linearizable).map(|operation| end(&operations[operation]));
+        let bars = visible.iter().map(bar).collect();
+        let left_out = in_window.len() - visible.len();
+        let mut scene = Self { key, window, whole: full_range, rows, bars, left_out, axis, line: violation_time };
         scene.extend_open_bars(operations);
         scene
     }
 
-    /// A bar without an answer reaches to its client's next one, or to the edge.
+    /// Sets the horizontal extent of each bar. The bar of an unanswered operation extends to its client's next bar, or to the edge.
     fn extend_open_bars(&mut self, operations: &[Operation]) {
         let mut next = BTreeMap::new();
         for bar in self.bars.iter_mut().rev() {
@@ -101,31 +101,31 @@ impl<'h> Scene<'h> {
     }
 }
 
-pub(super) fn end(operation: &Operation) -> i64 {
+/*>>end_time*/ pub(super) fn end(operation: &Operation) -> i64 {
     operation.answered.unwrap_or(operation.called)
 }
 
-/// The clients and operations that are drawn. Those that the story names have the first claim.
-fn select_visible(case: &JudgedHistory, inside: &[usize]) -> (Vec<usize>, Vec<usize>) {
-    let (named, others): (Vec<_>, Vec<_>) = inside.iter().partition(|&&operation| case.index.names(operation));
+/// Returns the clients and operations to draw. Operations that the caption mentions have priority.
+fn select_visible(judged: &JudgedHistory, in_window: &[usize]) -> (Vec<usize>, Vec<usize>) {
+    let (mentioned, others): (Vec<_>, Vec<_>) = in_window.iter().partition(|&&operation| judged.index.names(operation));
     let mut rows = BTreeSet::new();
-    let mut kept = Vec::new();
-    for operation in named.into_iter().chain(others) {
-        let client = case.words.operation(operation).client;
-        if kept.len() < BARS_MAX + ROWS_MAX && (rows.len() < ROWS_MAX || rows.contains(&client)) {
+    let mut visible = Vec::new();
+    for operation in mentioned.into_iter().chain(others) {
+        let client = judged.words.operation(operation).client;
+        if visible.len() < BARS_MAX + ROWS_MAX && (rows.len() < ROWS_MAX || rows.contains(&client)) {
             rows.insert(client);
-            kept.push(operation);
+            visible.push(operation);
         }
     }
-    kept.sort_unstable();
-    (rows.into_iter().collect(), kept)
+    visible.sort_unstable();
+    (rows.into_iter().collect(), visible)
 }
 
-/// Time is to scale unless long pauses would leave the bars too narrow. Which bars overlap is the same either way.
-fn axis(case: &JudgedHistory, shown: &[usize], window: (i64, i64), edges: (f64, f64)) -> Axis {
-    let operations = &case.words.history.operations;
+/// Builds the time axis, which is to scale unless long pauses would make the bars too narrow. The same bars overlap either way.
+fn axis(judged: &JudgedHistory, shown: &[usize], window: (i64, i64), edges: (f64, f64)) -> Axis {
+    let operations = &judged.words.history.operations;
     let answered = || shown.iter().filter_map(|&index| Some([operations[index].called, operations[index].answered?]));
-    let narrow = |axis: &Axis| {
+    let lower_quartile_width = |axis: &Axis| {
         let mut widths: Vec<_> = answered().map(|[from, to]| axis.x(to) - axis.x(from)).collect();
         widths.sort_by(f64::total_cmp);
         widths.get(widths.len() / 4).copied().unwrap_or(f64::MAX)
@@ -133,6 +133,6 @@ fn axis(case: &JudgedHistory, shown: &[usize], window: (i64, i64), edges: (f64, 
     let intervals: Vec<_> = shown.iter().map(|&index| [operations[index].called, end(&operations[index])]).collect();
     let to_scale = Axis::to_scale(window, edges);
     let even = Axis::even(&intervals, window, edges);
-    let enough = if case.words.keyed || case.words.history.model == Model::Transactions { 90.0 } else { 54.0 };
-    if narrow(&to_scale) < enough && narrow(&even) > 1.4 * narrow(&to_scale) { even } else { to_scale }
+    let min_width = if judged.words.keyed || judged.words.history.model == Model::Transactions { 90.0 } else { 54.0 };
+    if lower_quartile_width(&to_scale) < min_width && lower_quartile_width(&even) > 1.4 * lower_quartile_width(&to_scale) { even } else { to_scale }
 }

@@ -1,8 +1,6 @@
-//! Messages from vector clocks.
+//! Inference of messages from vector clocks.
 //!
-//! An event whose clock knows more of another host than its predecessor's did has heard from that host, directly or
-//! through a third. It was directly unless another of the events that it newly knows has known it already. The time
-//! of an event is the length of the longest chain that leads to it.
+//! If an event's clock has a higher entry for another host than the previous event on its own host had, it has heard from that host, directly or through a third. The message was direct unless the clock of another newly learned event already covers it. The time of an event is the length of the longest causal chain that leads to it.
 
 use super::{error, sanitised};
 use crate::{Mark, Message, Recording, Scale, Severity, Text, text};
@@ -10,29 +8,29 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use switchyard_history::{Error, Place};
 
-/// The most messages that one event receives.
+/// The maximum number of messages inferred for one receiving event.
 const SENDERS_MAX: usize = 16;
 
 pub(super) type Clock = BTreeMap<String, u64>;
 
-/// Events as they are read.
+/// The events of a log, collected during parsing.
 #[derive(Default)]
 pub(super) struct Log {
-    /// Numbers for all names in clocks, in the order of first mention.
-    numbers: BTreeMap<String, usize>,
-    /// By host and by its own count, a place in `events`.
+    /// The index of each host name that occurs in a clock, assigned in order of first appearance.
+    /*>>host_indices*/ numbers: BTreeMap<String, usize>,
+    /// The index in `events`, keyed by the event's host and that host's entry in its clock.
     by_count: BTreeMap<(usize, u64), usize>,
     events: Vec<Event>,
 }
 
 struct Event {
     host: usize,
-    /// Invariant: sorted by host.
+    /// The vector clock as `(host, count)` pairs. Invariant: sorted by host.
     clock: Vec<(usize, u64)>,
-    /// The sum of the clock, which is greater than that of every cause.
+    /// The sum of the clock's entries, which is greater than that of every causally earlier event.
     clock_sum: u128,
     text: String,
-    place: Place,
+    /*>>position*/ place: Place,
 }
 
 impl Event {
@@ -42,36 +40,36 @@ impl Event {
 }
 
 impl Log {
-    pub fn push(&mut self, name: &str, clock: Clock, text: String, place: Place) -> Result<(), Error> {
-        let Some(&own) = clock.get(name) else {
+    pub fn push(&mut self, name: &str, clock: Clock, text: String, position: Place) -> Result<(), Error> {
+        let Some(&local_count) = clock.get(name) else {
             return Err(error(
-                place,
+                position,
                 format!("the clock lacks its own host: expected a count for {}", sanitised(name)),
             ));
         };
-        let mut number = |name: String| {
+        let mut host_index = |name: String| {
             let next = self.numbers.len();
             *self.numbers.entry(name).or_insert(next)
         };
-        let host = number(name.to_owned());
-        let mut clock: Vec<_> = clock.into_iter().map(|(name, count)| (number(name), count)).collect();
+        let host = host_index(name.to_owned());
+        let mut clock: Vec<_> = clock.into_iter().map(|(name, count)| (host_index(name), count)).collect();
         clock.sort_unstable();
-        if let Some(first) = self.by_count.insert((host, own), self.events.len()) {
+        if let Some(first) = self.by_count.insert((host, local_count), self.events.len()) {
             let name = sanitised(name);
             let line = self.events[first].place.line;
             return Err(error(
-                place,
-                format!("{name} has counted {own} in line {line} already: expected each count once"),
+                position,
+                format!("{name} has counted {local_count} in line {line} already: expected each count once"),
             ));
         }
         let clock_sum = clock.iter().map(|(_, count)| u128::from(*count)).sum();
-        self.events.push(Event { host, clock, clock_sum, text, place });
+        self.events.push(Event { host, clock, clock_sum, text, place: position });
         Ok(())
     }
 
     pub fn into_recording(self) -> Result<Recording, Error> {
         let mut recording = Recording { scale: Scale::Steps, ..Recording::default() };
-        let names: BTreeMap<_, _> = self.numbers.iter().map(|(name, number)| (*number, name)).collect();
+        let names: BTreeMap<_, _> = self.numbers.iter().map(|(name, host_index)| (*host_index, name)).collect();
         let mut lanes = BTreeMap::new();
         for event in &self.events {
             lanes.entry(event.host).or_insert_with(|| {
@@ -84,10 +82,10 @@ impl Log {
         let mut times = vec![0; order.len()];
         for index in order {
             let event = &self.events[index];
-            let before = self.by_count.range((event.host, 0)..(event.host, event.clock_entry(event.host))).next_back();
-            let before = before.map(|(_, &before)| before);
-            let senders = self.senders(event, before.map(|before| &self.events[before]));
-            let causes = || before.iter().chain(&senders);
+            let previous = self.by_count.range((event.host, 0)..(event.host, event.clock_entry(event.host))).next_back();
+            let previous = previous.map(|(_, &previous)| previous);
+            let senders = self.senders(event, previous.map(|previous| &self.events[previous]));
+            let causes = || previous.iter().chain(&senders);
             if let Some(&cause) = causes().find(|&&cause| !is_after(event, &self.events[cause])) {
                 let line = self.events[cause].place.line;
                 return Err(error(
@@ -113,11 +111,11 @@ impl Log {
         Ok(recording)
     }
 
-    /// A log may lack events: a clock then points to the last one that it has.
-    fn senders(&self, event: &Event, before: Option<&Event>) -> Vec<usize> {
+    /// Returns the events from which `event` directly received a message. If the log lacks the event that a clock entry refers to, the latest earlier event of that host is used.
+    fn senders(&self, event: &Event, previous: Option<&Event>) -> Vec<usize> {
         let newly_known = event.clock.iter().filter(|(host, _)| *host != event.host).filter_map(|&(host, count)| {
             let (&(_, count), &sender) = self.by_count.range((host, 0)..=(host, count)).next_back()?;
-            (count > before.map_or(0, |before| before.clock_entry(host))).then_some((sender, host, count))
+            (count > previous.map_or(0, |previous| previous.clock_entry(host))).then_some((sender, host, count))
         });
         let mut newly_known: Vec<_> = newly_known.collect();
         newly_known.sort_by_key(|(sender, ..)| Reverse(self.events[*sender].clock_sum));

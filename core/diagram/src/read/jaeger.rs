@@ -1,6 +1,6 @@
-//! Traces as Jaeger's UI downloads them and its `/api/traces` answers: `{"data": [TRACE]}`, a list of traces, or one.
+//! A parser for Jaeger traces, as downloaded from its UI or returned by `/api/traces`: `{"data": [TRACE]}`, a list of traces, or a single trace.
 //!
-//! They become the records of [`otlp`]. Times count microseconds. Of the tags, only `span.kind` and those of an error are read.
+//! Spans are converted to the records of [`otlp`]. Jaeger's times are in microseconds. Only the `span.kind` tag and error tags are read.
 
 use super::otlp::{self, Event, Record, Time};
 use super::{START, error, json_error, sanitised};
@@ -39,7 +39,7 @@ fn record(span: &Value) -> Result<Record, Error> {
         ));
     };
     let references = items(&span["references"]);
-    let parent = references.iter().find(|it| it["refType"] == "CHILD_OF").or(references.first());
+    let parent = references.iter().find(|reference| reference["refType"] == "CHILD_OF").or(references.first());
     let tag = |key| field(&span["tags"], key);
     let is_error = tag("error") == true || tag("error") == "true" || tag("otel.status_code") == "ERROR";
     let event = |log: &Value| {
@@ -54,7 +54,7 @@ fn record(span: &Value) -> Result<Record, Error> {
         kind: format!("SPAN_KIND_{}", str_or_empty(tag("span.kind")).to_ascii_uppercase()).into(),
         start: Time(start),
         end: nanoseconds(&span["duration"]).map(|duration| Time(start.saturating_add(duration))),
-        status: json!({"code": if is_error { 2 } else { 0 }}),
+        status: json!({"code": if is_error { otlp::STATUS_CODE_ERROR } else { 0 }}),
         events: items(&span["logs"]).iter().filter_map(event).collect(),
     })
 }
@@ -67,7 +67,7 @@ fn str_or_empty(text: &Value) -> &str {
     text.as_str().unwrap_or_default()
 }
 
-/// The value of a key in a list of tags.
+/// Returns the value of `key` in a list of tags, or null.
 fn field<'v>(tags: &'v Value, key: &str) -> &'v Value {
     static NULL: Value = Value::Null;
     items(tags).iter().find(|tag| tag["key"] == key).map_or(&NULL, |tag| &tag["value"])

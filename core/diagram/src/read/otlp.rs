@@ -1,7 +1,6 @@
-//! OpenTelemetry traces in OTLP's JSON, as one object or one in each line.
+//! A parser for OpenTelemetry traces in OTLP JSON, as a single object or one object per line.
 //!
-//! A service is a lane, and an event of a span is a mark. A span whose parent is in another service was asked for by a
-//! message; if that parent is a client's span and outlasts it, its end is the reply. Attributes and links are left out.
+//! Each service becomes a lane, and each span event a mark. A span whose parent is in another service implies a request message. If that parent is a client span that outlasts the child, the child's end implies the reply. Attributes and links are ignored.
 
 use super::{START, error, json_error, sanitised};
 use crate::{Mark, Message, Recording, Scale, Severity, Span, Text, text};
@@ -12,11 +11,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_history::Error;
 use switchyard_text::count;
 
+// The numeric values of OTLP's enums.
+pub(super) const STATUS_CODE_ERROR: i64 = 2;
+const SPAN_KIND_CLIENT: i64 = 3;
+const SPAN_KIND_PRODUCER: i64 = 4;
+
 #[derive(Deserialize)]
 struct Export {
     #[serde(default, rename = "resourceSpans", alias = "resource_spans", alias = "batches")]
     resources: Vec<ResourceSpans>,
-    /// Jaeger's API v3 wraps its answer.
+    /// The nested export in a response of Jaeger's API v3.
     #[serde(default)]
     result: Option<Box<Export>>,
 }
@@ -49,7 +53,7 @@ pub(super) struct Record {
     pub kind: Value,
     #[serde(rename = "startTimeUnixNano", alias = "start_time_unix_nano")]
     pub start: Time,
-    /// None for a span that was still open. Protobuf's JSON leaves a zero out.
+    /// The end time; `None` for a span that was still open, because Protobuf's JSON omits zero values.
     #[serde(default, rename = "endTimeUnixNano", alias = "end_time_unix_nano")]
     pub end: Option<Time>,
     #[serde(default)]
@@ -80,7 +84,7 @@ impl TryFrom<Value> for Time {
     }
 }
 
-/// An enumeration of the protocol is written as its number or as its name.
+/// Returns whether `value` is the given OTLP enum value, which may be written as its number or its name.
 fn is_enum_value(value: &Value, number: i64, name: &str) -> bool {
     value.as_i64() == Some(number) || value.as_str() == Some(name)
 }
@@ -96,19 +100,19 @@ pub(super) fn read(text: &str) -> Result<Recording, Error> {
     for export in serde_json::Deserializer::from_str(text).into_iter::<Export>() {
         let Export { resources, result } = export.map_err(|cause| json_error(text, START, &cause))?;
         for resource in resources.into_iter().chain(result.into_iter().flat_map(|result| result.resources)) {
-            records.extend(resource.scopes.into_iter().flat_map(|scope| scope.spans).map(|it| (services.len(), it)));
+            records.extend(resource.scopes.into_iter().flat_map(|scope| scope.spans).map(|record| (services.len(), record)));
             services.push(service(&resource.resource));
         }
     }
     recording(&services, records)
 }
 
-/// Each record has its place in `services`.
+/// Builds a recording from spans, each paired with the index of its service in `services`.
 pub(super) fn recording(services: &[String], mut records: Vec<(usize, Record)>) -> Result<Recording, Error> {
     let last = records.iter().map(|(_, record)| record.end.map_or(0, |end| end.0).max(record.start.0)).max();
     let end = |record: &Record| record.end.map(|end| end.0).or(last).unwrap_or_default().max(record.start.0);
     records.sort_by_key(|(_, record)| (record.start.0, Reverse(end(record))));
-    let zero = records.first().ok_or_else(|| error(START, "there is no span here: expected a trace"))?.1.start.0;
+    let origin = records.first().ok_or_else(|| error(START, "there is no span here: expected a trace"))?.1.start.0;
     let mut recording = Recording { scale: Scale::Nanoseconds, ..Recording::default() };
     let mut lanes = BTreeMap::new();
     for (service, record) in &records {
@@ -116,13 +120,13 @@ pub(super) fn recording(services: &[String], mut records: Vec<(usize, Record)>) 
             recording.lanes.push(services[*service].clone());
             recording.lanes.len() - 1
         });
-        let tone = if is_enum_value(&record.status["code"], 2, "STATUS_CODE_ERROR") {
+        let severity = if is_enum_value(&record.status["code"], STATUS_CODE_ERROR, "STATUS_CODE_ERROR") {
             Severity::Fault
         } else {
             Severity::Plain
         };
         let name = sanitised(&record.name);
-        let mut text = if tone == Severity::Fault {
+        let mut text = if severity == Severity::Fault {
             text!("{name} (error)", "{name}（出错）")
         } else {
             Text::untranslated(name)
@@ -130,10 +134,10 @@ pub(super) fn recording(services: &[String], mut records: Vec<(usize, Record)>) 
         if record.end.is_none() {
             text = Text { en: text.en + Span::NO_END, zh: text.zh + "（未结束）" };
         }
-        recording.spans.push(Span { lane, from: record.start.0 - zero, to: end(record) - zero, text, tone });
+        recording.spans.push(Span { lane, from: record.start.0 - origin, to: end(record) - origin, text, tone: severity });
         recording.marks.extend(record.events.iter().map(|event| {
-            let tone = if event.name == "exception" { Severity::Fault } else { Severity::Plain };
-            Mark { lane, at: event.time.0 - zero, text: Text::untranslated(sanitised(&event.name)), tone }
+            let severity = if event.name == "exception" { Severity::Fault } else { Severity::Plain };
+            Mark { lane, at: event.time.0 - origin, text: Text::untranslated(sanitised(&event.name)), tone: severity }
         }));
     }
     let records: Vec<_> = records.into_iter().map(|(_, record)| record).collect();
@@ -141,10 +145,10 @@ pub(super) fn recording(services: &[String], mut records: Vec<(usize, Record)>) 
     recording.marks.sort_by_key(|mark| mark.at);
     let spans = records.len();
     let traces = records.iter().map(|record| &record.trace).collect::<BTreeSet<_>>().len();
-    let all = count(spans, "span");
-    let of = count(traces, "trace");
+    let spans_text = count(spans, "span");
+    let traces_text = count(traces, "trace");
     recording.facts.push(Text {
-        en: format!("{all} in {of}. Times count from the first span, and messages are inferred from parent spans."),
+        en: format!("{spans_text} in {traces_text}. Times count from the first span, and messages are inferred from parent spans."),
         zh: format!("{traces} 条追踪，共 {spans} 个跨度。时间从第一个跨度算起，消息由父子关系推出。"),
     });
     Ok(recording)
@@ -160,16 +164,16 @@ fn service(resource: &Value) -> String {
     )
 }
 
-/// The clocks of two services may disagree; no message arrives before it is sent all the same.
+/// Infers messages from parent and child spans in different services. No message arrives before it is sent, even if the services' clocks disagree.
 fn messages(records: &[Record], spans: &[Span]) -> Vec<Message> {
-    let both = || records.iter().zip(spans);
-    let by_id: BTreeMap<_, _> = both().map(|(record, span)| ((&record.trace, &record.id), (record, span))).collect();
+    let pairs = || records.iter().zip(spans);
+    let by_id: BTreeMap<_, _> = pairs().map(|(record, span)| ((&record.trace, &record.id), (record, span))).collect();
     let mut messages = Vec::new();
-    for (record, child) in both() {
+    for (record, child) in pairs() {
         let parent = record.parent.as_ref().filter(|id| !id.is_empty()).and_then(|id| by_id.get(&(&record.trace, id)));
-        let Some((asker, parent)) = parent.filter(|(_, parent)| parent.lane != child.lane) else { continue };
-        let is_client = is_enum_value(&asker.kind, 3, "SPAN_KIND_CLIENT");
-        let is_sender = is_client || is_enum_value(&asker.kind, 4, "SPAN_KIND_PRODUCER");
+        let Some((parent_record, parent)) = parent.filter(|(_, parent)| parent.lane != child.lane) else { continue };
+        let is_client = is_enum_value(&parent_record.kind, SPAN_KIND_CLIENT, "SPAN_KIND_CLIENT");
+        let is_sender = is_client || is_enum_value(&parent_record.kind, SPAN_KIND_PRODUCER, "SPAN_KIND_PRODUCER");
         let sent = child.from.min(if is_sender { parent.from } else { parent.to });
         messages.push(Message {
             from: parent.lane,

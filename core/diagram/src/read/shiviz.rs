@@ -1,11 +1,8 @@
-//! Logs for ShiViz: each event has a host, a vector clock in JSON, and a text.
+//! A parser for ShiViz logs, in which each event has a host, a vector clock in JSON, and a text.
 //!
-//! The first line may be a regular expression with the groups `host`, `clock` and `event`, and the second then one that
-//! parts executions. Without them, the host is the word before the clock, and the text stands behind the clock, in the line
-//! above, or, if the log begins with a clock as GoVector's does, in the line below.
+//! The first line may be a regular expression with the groups `host`, `clock` and `event`, and the second line may then be one that separates executions. Otherwise the host is the word before the clock, and the text is after the clock, on the line above, or, if the log begins with a clock as GoVector's does, on the line below.
 //!
-//! A banner such as `=== Execution #2 ===` parts executions only where a host counts anew after it: GoVector writes one into
-//! the file of each host, and those files are joined.
+//! A banner such as `=== Execution #2 ===` separates executions only if a host's counter restarts after it. GoVector writes a banner into the file of each host, and those files are concatenated.
 
 use super::clocks::{Clock, Log};
 use super::expression::{Expression, WORK_MAX};
@@ -17,27 +14,27 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use switchyard_history::{Error, Place};
 
-/// A log has its first clock within so many lines.
+/// The number of leading lines that are searched for a vector clock to detect the format.
 const HEAD_LINES_MAX: usize = 200;
 const EVENT_LINES_MAX: usize = 16;
-/// The head of Switchyard's own logs. It states the layout that is read without matching, and so at any length.
-const OWN_EXPRESSION: &str = r"(?<event>.+)\n(?<host>\S*) (?<clock>{.*})";
+/// The first line of Switchyard's own logs. It describes the default layout, which is parsed without a regex and thus without the limit on matching cost.
+/*>>SWITCHYARD_EXPRESSION*/ const OWN_EXPRESSION: &str = r"(?<event>.+)\n(?<host>\S*) (?<clock>{.*})";
 
 struct Event {
     host: String,
     clock: Clock,
     text: String,
-    place: Place,
-    /// The lines that it stands in, from 0.
+    /*>>position*/ place: Place,
+    /// The lines that the event occupies, counted from 0.
     lines: Range<usize>,
 }
 
-/// A log in its parts. Lines count from 0.
+/// A parsed log. Lines are counted from 0.
 #[derive(Default)]
 struct Parsed {
     events: Vec<Event>,
-    /// The lines at its top that say how it is read.
-    head: usize,
+    /// The number of header lines, which hold the log's regular expressions.
+    /*>>header_lines*/ head: usize,
     /// The lines that match the log's own expression for the start of an execution.
     delimiters: Vec<usize>,
 }
@@ -69,13 +66,13 @@ pub(super) fn read(text: &str, selection: &Selection) -> Result<Recording, Error
         return Err(error(START, format!("there is no execution {number}: expected 1 to {count}")));
     }
     let mut log = Log::default();
-    for Event { host, clock, text, place, .. } in executions.swap_remove(selection.execution) {
-        log.push(&host, clock, text, place)?;
+    for Event { host, clock, text, place: position, .. } in executions.swap_remove(selection.execution) {
+        log.push(&host, clock, text, position)?;
     }
     let mut recording = log.into_recording()?;
-    let which =
+    let execution_note =
         text!("This is execution {number} of the log's {count}.", "日志中有 {count} 次执行，这里是第 {number} 次。");
-    recording.facts.extend((count > 1).then_some(which).into_iter().chain(skipped_lines_note(&unused)));
+    recording.facts.extend((count > 1).then_some(execution_note).into_iter().chain(skipped_lines_note(&unused)));
     Ok(recording)
 }
 
@@ -87,31 +84,31 @@ fn is_banner(line: &str) -> bool {
     line.trim_end().strip_suffix("===").is_some_and(|before| before.contains("==="))
 }
 
-/// The lines with words that belong to no event, from 1.
+/// Returns the numbers, counted from 1, of the non-blank lines that belong to no event, header or delimiter.
 fn unused_lines(lines: &[&str], parsed: &Parsed) -> Vec<usize> {
     let mut is_used: Vec<_> = lines.iter().map(|line| line.trim().is_empty() || is_banner(line)).collect();
-    let of_events = parsed.events.iter().flat_map(|event| event.lines.clone());
-    (0..parsed.head).chain(parsed.delimiters.iter().copied()).chain(of_events).for_each(|line| is_used[line] = true);
+    let event_lines = parsed.events.iter().flat_map(|event| event.lines.clone());
+    (0..parsed.head).chain(parsed.delimiters.iter().copied()).chain(event_lines).for_each(|line| is_used[line] = true);
     (1..).zip(is_used).filter(|(_, is_used)| !is_used).map(|(number, _)| number).collect()
 }
 
 fn executions(lines: &[&str], Parsed { events, mut delimiters, .. }: Parsed) -> Vec<Vec<Event>> {
-    let are_certain = !delimiters.is_empty();
-    if !are_certain {
+    let has_explicit_delimiters = !delimiters.is_empty();
+    if !has_explicit_delimiters {
         delimiters.extend((0..lines.len()).filter(|&line| is_banner(lines[line])));
     }
     let section_of = |event: &Event| delimiters.partition_point(|&line| line + 1 < event.place.line);
-    let count = |event: &Event| (event.host.clone(), event.clock.get(&event.host).copied());
+    let host_counter = |event: &Event| (event.host.clone(), event.clock.get(&event.host).copied());
     let mut executions = Vec::<Vec<Event>>::new();
-    let mut counted = BTreeSet::new();
+    let mut seen_counters = BTreeSet::new();
     let mut events = events.into_iter().peekable();
     while let Some(number) = events.peek().map(section_of) {
         let section: Vec<_> = std::iter::from_fn(|| events.next_if(|event| section_of(event) == number)).collect();
-        let is_new = are_certain || section.iter().any(|event| counted.contains(&count(event)));
+        let is_new = has_explicit_delimiters || section.iter().any(|event| seen_counters.contains(&host_counter(event)));
         if is_new {
-            counted.clear();
+            seen_counters.clear();
         }
-        counted.extend(section.iter().map(count));
+        seen_counters.extend(section.iter().map(host_counter));
         match executions.last_mut().filter(|_| !is_new) {
             Some(execution) => execution.extend(section),
             None => executions.push(section),
@@ -127,53 +124,56 @@ fn parse_by_layout(lines: &[&str]) -> Result<Vec<Event>, Error> {
     let first = lines.iter().position(|line| !line.trim().is_empty() && !is_banner(line));
     for (number, line) in lines.iter().enumerate() {
         let Some((host, json)) = split_host(line) else { continue };
-        let place = place_in(line, Place { line: number + 1, column: 1 }, line.len() - json.len());
-        // An event's text may have JSON too.
+        let position = place_in(line, Place { line: number + 1, column: 1 }, line.len() - json.len());
+        // An event's text may contain JSON too, so a parse error counts only if the JSON looks like a clock.
         let is_clock = json.contains(&format!("\"{host}\":")) || json.contains(&format!("\"{host}\" :"));
         let (clock, rest) = match parse_clock(json) {
             Ok((clock, rest)) if clock.contains_key(host) || hosts.contains(host) => (clock, rest),
-            Err(cause) if is_clock && hosts.contains(host) => return Err(json_error(json, place, &cause)),
+            Err(cause) if is_clock && hosts.contains(host) => return Err(json_error(json, position, &cause)),
             _ => continue,
         };
         hosts.extend(clock.keys().cloned());
-        let beside = match *text_is_below.get_or_insert(first == Some(number)) {
-            _ if !rest.trim().is_empty() => number,
-            true => (number + 1).min(lines.len() - 1),
-            false => number.saturating_sub(1),
-        };
-        let text = if beside == number { rest } else { lines[beside] };
-        let lines = beside.min(number)..beside.max(number) + 1;
-        events.push(Event { host: host.to_owned(), clock, text: event_text(text), place, lines });
+        let is_below = *text_is_below.get_or_insert(first == Some(number));
+let text_line = if !rest.trim().is_empty() {
+number
+} else if is_below {
+(number + 1).min(lines.len() - 1)
+} else {
+number.saturating_sub(1)
+};
+        let text = if text_line == number { rest } else { lines[text_line] };
+        let lines = text_line.min(number)..text_line.max(number) + 1;
+        events.push(Event { host: host.to_owned(), clock, text: event_text(text), place: position, lines });
     }
     Ok(events)
 }
 
 fn parse_by_expression(lines: &[&str], pattern: &str) -> Result<Parsed, Error> {
-    let height = (pattern.matches("\\n").count() + 1).min(EVENT_LINES_MAX);
+    let lines_per_event = (pattern.matches("\\n").count() + 1).min(EVENT_LINES_MAX);
     let expression = Expression::new(pattern, START)?;
-    let mut work = WORK_MAX;
+    let mut budget = WORK_MAX;
     let is_missing = |group: &&str| !expression.regex.capture_names().any(|name| name == Some(group));
     if let Some(group) = ["host", "clock", "event"].into_iter().find(is_missing) {
         return Err(error(START, format!("the expression lacks a group: expected (?<{group}>…)")));
     }
-    let lines_from = |number: usize| lines[number..lines.len().min(number + height)].join("\n");
+    let lines_from = |number: usize| lines[number..lines.len().min(number + lines_per_event)].join("\n");
     let mut parsed = Parsed { head: lines.first().map_or(0, |line| is_expression(line).into()), ..Parsed::default() };
     let mut delimiter = None;
     if let Some(second) = lines.get(1).filter(|_| parsed.head == 1) {
         // A file that was put together by hand may lack the second line.
         let is_blank = second.trim().is_empty();
-        let part = lines_from(1);
-        if is_blank || !expression.paid(&part, &mut work)?.is_match(&part) {
+        let excerpt = lines_from(1);
+        if is_blank || !expression.paid(&excerpt, &mut budget)?.is_match(&excerpt) {
             delimiter = (!is_blank).then(|| Expression::new(second, Place { line: 2, column: 1 })).transpose()?;
             parsed.head = 2;
         }
     }
     let mut number = parsed.head;
     while let Some(line) = lines.get(number) {
-        let part = lines_from(number);
-        if delimiter.as_ref().map_or(Ok(false), |it| it.paid(line, &mut work).map(|regex| regex.is_match(line)))? {
+        let excerpt = lines_from(number);
+        if delimiter.as_ref().map_or(Ok(false), |separator| separator.paid(line, &mut budget).map(|regex| regex.is_match(line)))? {
             parsed.delimiters.push(number);
-        } else if let Some(event) = event_at(expression.paid(&part, &mut work)?, &part, number)? {
+        } else if let Some(event) = event_at(expression.paid(&excerpt, &mut budget)?, &excerpt, number)? {
             number = event.lines.end - 1;
             parsed.events.push(event);
         }
@@ -182,23 +182,23 @@ fn parse_by_expression(lines: &[&str], pattern: &str) -> Result<Parsed, Error> {
     Ok(parsed)
 }
 
-/// The event that begins in the first line of `part`, which is the log's line `number`.
-fn event_at(expression: &Regex, part: &str, number: usize) -> Result<Option<Event>, Error> {
-    let first = part.find('\n').unwrap_or(part.len());
-    let found = expression.captures(part).filter(|found| found.get(0).is_some_and(|all| all.start() <= first));
-    let Some((found, json)) = found.and_then(|found| found.name("clock").map(|json| (found, json))) else {
+/// Parses the event that begins in the first line of `excerpt`, which is line `number` of the log.
+fn event_at(expression: &Regex, excerpt: &str, number: usize) -> Result<Option<Event>, Error> {
+    let first = excerpt.find('\n').unwrap_or(excerpt.len());
+    let captures = expression.captures(excerpt).filter(|captures| captures.get(0).is_some_and(|full_match| full_match.start() <= first));
+    let Some((captures, json)) = captures.and_then(|captures| captures.name("clock").map(|json| (captures, json))) else {
         return Ok(None);
     };
-    let place = place_in(part, Place { line: number + 1, column: 1 }, json.start());
+    let position = place_in(excerpt, Place { line: number + 1, column: 1 }, json.start());
     // TLA+ traces have their clocks within strings.
     let json = json.as_str().replace("\\\"", "\"");
-    let clock = serde_json::from_str(&json).map_err(|cause| json_error(&json, place, &cause))?;
-    let group = |name| found.name(name).map_or("", |group| group.as_str());
-    let lines = number..number + found[0].trim_end_matches('\n').matches('\n').count() + 1;
-    Ok(Some(Event { host: group("host").to_owned(), clock, text: event_text(group("event")), place, lines }))
+    let clock = serde_json::from_str(&json).map_err(|cause| json_error(&json, position, &cause))?;
+    let group = |name| captures.name(name).map_or("", |group| group.as_str());
+    let lines = number..number + captures[0].trim_end_matches('\n').matches('\n').count() + 1;
+    Ok(Some(Event { host: group("host").to_owned(), clock, text: event_text(group("event")), place: position, lines }))
 }
 
-/// The host before the first brace, and the line from that brace on. Loggers put brackets and a path around a host.
+/// Splits `line` into the host before the first brace and the rest from that brace on. Strips the brackets and path that some loggers put around a host.
 fn split_host(line: &str) -> Option<(&str, &str)> {
     let (before, json) = line.split_at(line.find('{')?);
     let word = before.split_whitespace().next_back().filter(|_| before.ends_with([' ', '\t']))?;
@@ -206,14 +206,14 @@ fn split_host(line: &str) -> Option<(&str, &str)> {
     Some((inner.filter(|_| !json.contains(word)).unwrap_or(word), json))
 }
 
-/// A clock at the beginning of a text, and what follows it.
+/// Parses a clock at the start of `json`, and returns it with the remaining text.
 fn parse_clock(json: &str) -> Result<(Clock, &str), serde_json::Error> {
     let mut values = serde_json::Deserializer::from_str(json).into_iter::<Clock>();
     let clock = values.next().transpose()?.unwrap_or_default();
     Ok((clock, &json[values.byte_offset()..]))
 }
 
-/// A text that ends in a JSON object with an `event`, as those of Switchyard do, loses its braces and quotes.
+/// Cleans up an event's text. A trailing JSON object with an `event` field, as in Switchyard's logs, is flattened without braces and quotes.
 fn event_text(text: &str) -> String {
     let unpacked = || {
         let (before, json) = text.split_at(text.find('{')?);

@@ -1,6 +1,6 @@
 //! Rectangles, and ways to divide them.
 
-/// A rectangle, from its upper left corner.
+/// A rectangle, given by its top-left corner and its size.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Area {
     pub x: f64,
@@ -30,18 +30,18 @@ impl Area {
         (self.x + self.width / 2.0, self.y + self.height / 2.0)
     }
 
-    pub fn meets(self, other: Self) -> bool {
+    /*>>overlaps*/ pub fn meets(self, other: Self) -> bool {
         self.x < other.right() && other.x < self.right() && self.y < other.bottom() && other.y < self.bottom()
     }
 
-    /// Without a margin at the sides, and one above and below.
-    pub fn inset(self, across: f64, down: f64) -> Self {
-        let width = self.width - 2.0 * across;
-        let height = self.height - 2.0 * down;
-        Self::new(self.x + across, self.y + down, width.max(0.0), height.max(0.0))
+    /// Returns the area shrunk by `margin_x` on the left and right, and by `margin_y` at the top and bottom.
+    pub fn inset(self, margin_x: f64, margin_y: f64) -> Self {
+        let width = self.width - 2.0 * margin_x;
+        let height = self.height - 2.0 * margin_y;
+        Self::new(self.x + margin_x, self.y + margin_y, width.max(0.0), height.max(0.0))
     }
 
-    /// The upper part of this height, and what is left below a gap.
+    /// Splits the area into a top part of `height` and the remainder, separated by `gap`.
     pub fn split_top(self, height: f64, gap: f64) -> (Self, Self) {
         (
             Self { height, ..self },
@@ -49,20 +49,20 @@ impl Area {
         )
     }
 
-    /// The left part of this width, and what is left beyond a gap.
+    /// Splits the area into a left part of `width` and the remainder, separated by `gap`.
     pub fn split_left(self, width: f64, gap: f64) -> (Self, Self) {
         (Self { width, ..self }, Self { x: self.x + width + gap, width: (self.width - width - gap).max(0.0), ..self })
     }
 
-    /// One of the equal cells of a grid, counted row by row.
-    pub fn cell(self, place: usize, [columns, rows]: [usize; 2], gap: f64) -> Self {
+    /// Divides the area into a grid of equal cells and returns the cell at `index`, in row-major order.
+    pub fn cell(self, index: usize, [columns, rows]: [usize; 2], gap: f64) -> Self {
         let columns = columns.max(1);
         let rows = rows.max(1);
-        let each = |whole: f64, count: usize| ((whole + gap) / count as f64 - gap).max(0.0);
-        let width = each(self.width, columns);
-        let height = each(self.height, rows);
-        let column = (place % columns) as f64;
-        let row = (place / columns) as f64;
+        let cell_size = |total: f64, count: usize| ((total + gap) / count as f64 - gap).max(0.0);
+        let width = cell_size(self.width, columns);
+        let height = cell_size(self.height, rows);
+        let column = (index % columns) as f64;
+        let row = (index / columns) as f64;
         Self::new(self.x + column * (width + gap), self.y + row * (height + gap), width, height)
     }
 }

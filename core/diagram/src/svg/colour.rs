@@ -1,25 +1,25 @@
-//! Colours, by the names that the style sheet of the page gives them.
+//! Colours, named as in the web page's style sheet.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-/// What a figure is dressed for.
+/// The palette in which a figure is rendered.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ColourScheme {
-    /// For light grounds; within a page that has the colours of the playground's style sheet, for that page.
+    /// The palette for light backgrounds. Inside a page that defines the playground's colour variables, the page's colours apply instead.
     #[default]
     Light,
-    /// For dark grounds, a projector's.
+    /// The palette for dark backgrounds, such as on a projector.
     Dark,
-    /// For paper: black on white.
+    /// The greyscale palette for printing on white paper.
     Print,
 }
 
 impl ColourScheme {
-    /// All of them.
+    /// All colour schemes.
     pub const ALL: [Self; 3] = [Self::Light, Self::Dark, Self::Print];
 
-    /// Its name in classes and on the command line.
+    /// Returns the scheme's name in CSS classes and on the command line.
     pub fn class_name(self) -> &'static str {
         match self {
             Self::Light => "light",
@@ -28,7 +28,7 @@ impl ColourScheme {
         }
     }
 
-    /// The values of its colours.
+    /// Returns a function that maps each colour to its hex code in this scheme.
     pub fn paint(self) -> fn(Colour) -> &'static str {
         match self {
             Self::Light => |colour| colour.hex(Self::Light),
@@ -37,30 +37,29 @@ impl ColourScheme {
         }
     }
 
-    /// The style rules of the colours that were used. Each names the figure's own class: figures of several dresses may
-    /// stand in one page.
+    /// Returns the CSS rules for the colours in use. Each rule is scoped to the scheme's class, because one page may contain figures with different schemes.
     pub(super) fn css_rules(self, fills: &BTreeSet<Colour>, strokes: &BTreeSet<Colour>) -> String {
         let mut out = String::new();
         let root = format!(".switchyard-{}", self.class_name());
-        let pins = |colour_scheme: Self| -> String {
+        let declarations = |colour_scheme: Self| -> String {
             let used = fills.union(strokes);
             used.map(|colour| format!("--{}:{};", colour.token(), colour.hex(colour_scheme))).collect()
         };
-        // For a light page any page's colours are welcome; the others are asked for by name.
+        // The light scheme inherits the colours of the surrounding page. The others are chosen explicitly, so they override them.
         if self != Self::Light {
-            let _ = writeln!(out, "{root}{{{}}}", pins(self));
+            let _ = writeln!(out, "{root}{{{}}}", declarations(self));
         }
         let _ = writeln!(out, "{root} text{{font-variant-numeric:tabular-nums}}");
-        for (kind, property, colours) in [("f", "fill", fills), ("s", "stroke", strokes)] {
+        for (prefix, property, colours) in [("f", "fill", fills), ("s", "stroke", strokes)] {
             for colour in colours {
                 let key = colour.key();
                 let token = colour.token();
                 let hex = colour.hex(self);
-                let _ = writeln!(out, "{root} .{kind}-{key}{{{property}:var(--{token},{hex})}}");
+                let _ = writeln!(out, "{root} .{prefix}-{key}{{{property}:var(--{token},{hex})}}");
             }
         }
         if self != Self::Print {
-            let _ = writeln!(out, "@media print{{{root}{{{}}}}}", pins(Self::Print));
+            let _ = writeln!(out, "@media print{{{root}{{{}}}}}", declarations(Self::Print));
         }
         out
     }
@@ -76,22 +75,22 @@ macro_rules! colours {
             #[cfg(test)]
             const ALL: &'static [Self] = &[$(Self::$name),*];
 
-            /// Its name in the figure's classes.
+            /// Returns the colour's name in the figure's CSS classes.
             pub(super) fn key(self) -> &'static str {
                 match self { $(Self::$name => $key),* }
             }
 
-            /// Its name in the page's style sheet.
+            /// Returns the name of the colour's CSS variable in the page's style sheet.
             pub(super) fn token(self) -> &'static str {
                 match self { $(Self::$name => $token),* }
             }
 
-            /// The colour as the page gives it, in whichever theme.
+            /// Returns a `var(...)` reference to the colour, which follows the page's current theme.
             pub fn variable(self) -> &'static str {
                 match self { $(Self::$name => concat!("var(--", $token, ")")),* }
             }
 
-            /// The colour itself.
+            /// Returns the colour's hex code in `colour_scheme`.
             pub(crate) fn hex(self, colour_scheme: ColourScheme) -> &'static str {
                 let [light, dark, print] = match self { $(Self::$name => [$light, $dark, $print]),* };
                 match colour_scheme {
@@ -104,7 +103,7 @@ macro_rules! colours {
     };
 }
 
-// Terms and classes of tasks keep their numbers and shapes on paper, where greys have to do.
+// The columns are: variant, class name, CSS variable, and the light, dark and print values. Print has only greys, so there consensus terms and task classes are recognised by their numbers and shapes.
 colours! {
     Ground "ground" "ground" "#faf9f6" "#12151b" "#ffffff";
     Stage "stage" "stage" "#f5f3ee" "#151920" "#ffffff";
@@ -139,7 +138,7 @@ colours! {
 }
 
 impl Colour {
-    /// The colour of a term: they go round.
+    /// Returns the colour of a consensus term, cycling through six colours.
     pub fn term(term: u64) -> Self {
         const TERMS: [Colour; 6] =
             [Colour::Term0, Colour::Term1, Colour::Term2, Colour::Term3, Colour::Term4, Colour::Term5];
@@ -149,7 +148,7 @@ impl Colour {
         }
     }
 
-    /// The colour of a class of tasks.
+    /// Returns the colour of a task class.
     pub fn class(class: u16) -> Self {
         const CLASSES: [Colour; 8] = [
             Colour::Class0,
@@ -171,11 +170,11 @@ mod tests {
 
     #[test]
     #[cfg(not(target_arch = "wasm32"))]
-    fn the_colours_are_those_of_the_style_sheet() {
+    fn colours_match_the_style_sheet() {
         let sheet = std::fs::read_to_string("../../static/styles/tokens.css").unwrap();
         let (light, rest) = sheet.split_once("@media (prefers-color-scheme: dark)").unwrap();
         let (_, dark) = rest.split_once(":root[data-theme=\"dark\"]").unwrap();
-        // How busy a card is, is white on paper: no token of the page is.
+        // `Wash`, the shading that shows how busy a node's card is, must be white in print, so it has no variable in the page's style sheet.
         for colour in Colour::ALL.iter().filter(|colour| **colour != Colour::Wash) {
             for (part, colour_scheme) in [(light, ColourScheme::Light), (dark, ColourScheme::Dark)] {
                 let line = format!("--{}: {};", colour.token(), colour.hex(colour_scheme));
@@ -185,7 +184,7 @@ mod tests {
     }
 
     #[test]
-    fn paper_gets_no_colour() {
+    fn print_scheme_is_greyscale() {
         for colour in Colour::ALL {
             let hex = colour.hex(ColourScheme::Print);
             assert!(hex[1..3] == hex[3..5], "{colour:?} {hex}");

@@ -1,4 +1,4 @@
-//! An element of SVG as data, and as text.
+//! SVG elements and their serialisation to XML.
 
 use std::fmt::Write as _;
 
@@ -21,13 +21,13 @@ impl Element {
         self
     }
 
-    /// An element of nothing but text.
-    pub fn saying(name: &'static str, text: &str) -> Self {
+    /// Creates an element that contains only `text`.
+    /*>>with_text*/ pub fn saying(name: &'static str, text: &str) -> Self {
         Self { name, text: text.to_owned(), ..Self::default() }
     }
 
     pub fn attribute(&self, name: &str) -> Option<&str> {
-        self.attributes.iter().find(|(own, _)| *own == name).map(|(_, value)| value.as_str())
+        self.attributes.iter().find(|(key, _)| *key == name).map(|(_, value)| value.as_str())
     }
 
     /// Appends the element as XML.
@@ -46,19 +46,19 @@ impl Element {
     }
 }
 
-/// A number as SVG reads it, to a hundredth.
+/// Formats `value` for SVG, rounded to two decimals and without trailing zeros.
 pub fn number(value: f64) -> String {
     let hundredths = (value * 100.0).round() as i64;
     let sign = if hundredths < 0 { "-" } else { "" };
     let hundredths = hundredths.unsigned_abs();
     match (hundredths / 100, hundredths % 100) {
-        (whole, 0) => format!("{sign}{whole}"),
-        (whole, part) if part % 10 == 0 => format!("{sign}{whole}.{}", part / 10),
-        (whole, part) => format!("{sign}{whole}.{part:02}"),
+        (integer, 0) => format!("{sign}{integer}"),
+        (integer, fraction) if fraction % 10 == 0 => format!("{sign}{integer}.{}", fraction / 10),
+        (integer, fraction) => format!("{sign}{integer}.{fraction:02}"),
     }
 }
 
-/// A text as it may stand in an element or an attribute of SVG or HTML, on one line. Characters that XML forbids become U+FFFD.
+/// Escapes `text` for an SVG or HTML element or attribute, on one line. Characters that XML forbids become U+FFFD.
 pub fn escaped(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for character in text.chars() {
@@ -81,7 +81,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nothing_gets_out_of_a_text() {
+    fn escaped_replaces_markup_and_control_characters() {
         assert_eq!(escaped("<b a=\"1\">&'\u{1}\n"), "&lt;b a=&quot;1&quot;&gt;&amp;&#39;\u{fffd} ");
     }
 

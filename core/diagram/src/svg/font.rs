@@ -1,6 +1,6 @@
 //! Text widths, estimated without a font.
 //!
-//! The widths are those of a broad sans-serif face, so that a text that is reckoned to fit does in the usual ones.
+//! The widths are those of a wide sans-serif typeface, so text that is estimated to fit also fits in the common ones.
 
 use switchyard_text::is_wide;
 
@@ -21,69 +21,69 @@ impl Font {
     }
 
     pub fn width(self, text: &str) -> f64 {
-        text.chars().map(|letter| self.advance(letter)).sum()
+        text.chars().map(|ch| self.advance(ch)).sum()
     }
 
-    /// The text, or as much of it as fits with an ellipsis.
-    pub fn cut(self, text: &str, room: f64) -> String {
-        if self.width(text) <= room {
+    /// Returns `text`, truncated with an ellipsis if it is wider than `max_width`.
+    /*>>truncate*/ pub fn cut(self, text: &str, max_width: f64) -> String {
+        if self.width(text) <= max_width {
             return text.to_owned();
         }
         let mut used = self.advance('…');
-        let fits = |letter: &char| {
-            used += self.advance(*letter);
-            used <= room
+        let fits = |ch: &char| {
+            used += self.advance(*ch);
+            used <= max_width
         };
-        let kept: String = text.chars().take_while(fits).collect();
-        if kept.is_empty() { kept } else { kept.trim_end().to_owned() + "…" }
+        let prefix: String = text.chars().take_while(fits).collect();
+        if prefix.is_empty() { prefix } else { prefix.trim_end().to_owned() + "…" }
     }
 
-    /// Lines no wider than `room`. The last of `most` lines ends in an ellipsis if there is more.
-    pub fn wrap(self, text: &str, room: f64, most: usize) -> Vec<String> {
+    /// Wraps `text` into at most `max_lines` lines no wider than `max_width`. The last line ends in an ellipsis if text remains.
+    pub fn wrap(self, text: &str, max_width: f64, max_lines: usize) -> Vec<String> {
         let mut lines = Vec::new();
         let mut rest = text.trim();
-        while !rest.is_empty() && lines.len() + 1 < most {
-            let (line, after) = rest.split_at(self.line_end(rest, room));
+        while !rest.is_empty() && lines.len() + 1 < max_lines {
+            let (line, after) = rest.split_at(self.line_end(rest, max_width));
             lines.push(line.trim_end().to_owned());
             rest = after.trim_start();
         }
-        lines.extend((!rest.is_empty()).then(|| self.cut(rest, room)));
+        lines.extend((!rest.is_empty()).then(|| self.cut(rest, max_width)));
         lines
     }
 
-    /// The same, but a second line is no short remainder of the first.
-    pub fn wrap_evenly(self, text: &str, room: f64, most: usize) -> Vec<String> {
-        let lines = self.wrap(text, room, most);
+    /// Wraps `text` like [`Self::wrap`], but balances a two-line result so that the second line is not a short remainder.
+    pub fn wrap_evenly(self, text: &str, max_width: f64, max_lines: usize) -> Vec<String> {
+        let lines = self.wrap(text, max_width, max_lines);
         let longest_word =
-            text.split(|letter| letter == ' ' || is_wide(letter)).map(|word| self.width(word)).fold(0.0, f64::max);
-        let even = self.wrap(text, (self.width(text) * 0.65).max(longest_word + 1.0).min(room), most);
-        if lines.len() == 2 && even.len() == 2 { even } else { lines }
+            text.split(|ch| ch == ' ' || is_wide(ch)).map(|word| self.width(word)).fold(0.0, f64::max);
+        let balanced = self.wrap(text, (self.width(text) * 0.65).max(longest_word + 1.0).min(max_width), max_lines);
+        if lines.len() == 2 && balanced.len() == 2 { balanced } else { lines }
     }
 
-    /// A line ends at a space or beside a Chinese character, and within a word only where it has neither.
-    fn line_end(self, text: &str, room: f64) -> usize {
+    /// Returns the byte offset at which the first line ends: at a space or next to a Chinese character, and within a word only if there is neither.
+    fn line_end(self, text: &str, max_width: f64) -> usize {
         let mut used = 0.0;
         let mut last_break = None;
-        let mut before = ' ';
-        for (place, letter) in text.char_indices() {
-            let clings = "，。：；？！、）”".contains(letter) || "（“".contains(before);
+        let mut previous = ' ';
+        for (offset, ch) in text.char_indices() {
+            let forbids_break = "，。：；？！、）”".contains(ch) || "（“".contains(previous);
             let is_unit =
-                before.is_ascii_digit() && [" ms", " µs", " ns"].iter().any(|unit| text[place..].starts_with(unit));
-            if place > 0 && (letter == ' ' || is_wide(letter) || is_wide(before)) && !clings && !is_unit {
-                last_break = Some(place);
+                previous.is_ascii_digit() && [" ms", " µs", " ns"].iter().any(|unit| text[offset..].starts_with(unit));
+            if offset > 0 && (ch == ' ' || is_wide(ch) || is_wide(previous)) && !forbids_break && !is_unit {
+                last_break = Some(offset);
             }
-            used += self.advance(letter);
-            if used > room && place > 0 {
-                return last_break.unwrap_or(place);
+            used += self.advance(ch);
+            if used > max_width && offset > 0 {
+                return last_break.unwrap_or(offset);
             }
-            before = letter;
+            previous = ch;
         }
         text.len()
     }
 
-    fn advance(self, letter: char) -> f64 {
-        let ems = match letter {
-            _ if is_wide(letter) => return self.size,
+    fn advance(self, ch: char) -> f64 {
+        let ems = match ch {
+            _ if is_wide(ch) => return self.size,
             'i' | 'j' | 'l' | 'I' | '\'' | '.' | ',' | ':' | ';' | '|' | '!' | ' ' => 0.3,
             'f' | 'r' | 't' | '(' | ')' | '[' | ']' | '-' | '/' | '"' => 0.39,
             'm' | 'M' | 'W' | '@' | '%' | '…' | '→' | '“' | '”' => 0.95,

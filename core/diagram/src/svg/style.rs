@@ -2,7 +2,7 @@
 
 use super::Colour;
 
-/// How a mark is filled and drawn.
+/// The fill and stroke of a shape.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Style {
     pub(super) fill: Option<Colour>,
@@ -14,38 +14,38 @@ pub struct Style {
 }
 
 impl Style {
-    /// Filled with a colour.
+    /// Creates a style that fills with `colour` and has no stroke.
     pub fn fill(colour: Colour) -> Self {
         Self { fill: Some(colour), fill_opacity: 1.0, opacity: 1.0, ..Self::default() }
     }
 
-    /// A line of a colour and a width.
+    /// Creates a style that strokes with `colour` and `width` and has no fill.
     pub fn line(colour: Colour, width: f64) -> Self {
         Self { stroke: Some(colour), width, fill_opacity: 1.0, opacity: 1.0, ..Self::default() }
     }
 
-    /// With an edge.
+    /// Adds an outline of `colour` and `width`.
     pub fn edge(self, colour: Colour, width: f64) -> Self {
         Self { stroke: Some(colour), width, ..self }
     }
 
-    /// Its filling is only so strong.
+    /// Sets the opacity of the fill alone.
     pub fn fill_opacity(self, opacity: f64) -> Self {
         Self { fill_opacity: opacity, ..self }
     }
 
-    /// All of it is only so strong.
+    /// Multiplies the opacity of the whole shape by `opacity`.
     pub fn opacity(self, opacity: f64) -> Self {
         Self { opacity: self.opacity * opacity, ..self }
     }
 
-    /// Its line is dashed.
+    /// Sets the stroke's dash pattern, as an SVG `stroke-dasharray`.
     pub fn dash(self, dash: &'static str) -> Self {
         Self { dash, ..self }
     }
 }
 
-/// Where a text stands relative to its point.
+/// The horizontal alignment of text relative to its position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Anchor {
     Start,
@@ -53,7 +53,7 @@ pub enum Anchor {
     End,
 }
 
-/// How a text looks.
+/// The size, colour, weight and alignment of text.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct TextStyle {
     pub size: f64,
@@ -63,7 +63,7 @@ pub struct TextStyle {
 }
 
 impl TextStyle {
-    /// Plain, from its left end.
+    /// Creates a left-aligned style of regular weight.
     pub fn new(size: f64, colour: Colour) -> Self {
         Self { size, colour, bold: false, anchor: Anchor::Start }
     }

@@ -1,4 +1,4 @@
-//! Pictures are read back as XML, and judged by their geometry and their words.
+//! Tests that parse the generated SVG and check its geometry and text.
 
 mod samples;
 mod seen;

@@ -10,8 +10,8 @@ fn message(from: usize, to: usize, sent: i64, arrived: Option<i64>) -> Message {
 }
 
 #[test]
-fn within_one_step_a_cause_stands_above_its_effect() {
-    let mark = |lane, words| Mark { lane, at: 1, text: Text::untranslated(words), tone: Severity::Plain };
+fn cause_is_drawn_above_its_effect_within_one_step() {
+    let mark = |lane, label| Mark { lane, at: 1, text: Text::untranslated(label), tone: Severity::Plain };
     let recording = Recording {
         scale: Scale::Steps,
         lanes: vec!["a".into(), "b".into()],
@@ -28,13 +28,14 @@ fn within_one_step_a_cause_stands_above_its_effect() {
     ];
     assert_eq!(drawing.stops.iter().map(|stop| &stop.sentence).collect::<Vec<_>>(), expected);
     let document = parse(&drawing);
-    let [asks, hears] = [0, 2].map(|id| rect(stop(&document, id)));
-    let [there, back] = [1, 3].map(|id| path(stop(&document, id)));
-    assert!([asks[3], there[1], there[3], hears[1], hears[3], back[1], back[3]].is_sorted());
+    let [sender_mark, receiver_mark] = [0, 2].map(|id| rect(stop(&document, id)));
+    let [request, reply] = [1, 3].map(|id| path(stop(&document, id)));
+    // Elements 1 and 3 of an arrow's path are the y coordinates of its start and end.
+    assert!([sender_mark.bottom, request[1], request[3], receiver_mark.top, receiver_mark.bottom, reply[1], reply[3]].is_sorted());
 }
 
 #[test]
-fn a_schedule_is_shown_whole_with_its_words_on_a_phone() {
+fn short_recording_is_fully_shown_and_labelled_at_phone_width() {
     let judged = elections(5, 16);
     let drawing = at(&judged, Messages, 390);
     let Recording { messages, marks, spans, .. } = &judged.recording;
@@ -57,14 +58,14 @@ fn a_long_run_shows_a_window_up_to_the_violation() {
 }
 
 #[test]
-fn a_crowd_of_undelivered_messages_is_counted_and_left_out() {
+fn many_undelivered_messages_are_counted_and_omitted() {
     let drawing = at(&elections(5, 40), Messages, 700);
     assert!(drawing.legend.contains("Undelivered messages left out: "), "{}", drawing.legend);
     assert!(drawing.stops.iter().all(|stop| !stop.sentence.contains("not delivered")));
 }
 
 #[test]
-fn the_misfit_is_marked_on_the_lane_of_its_client() {
+fn violating_operation_is_marked_on_the_lane_of_its_client() {
     let lanes = vec!["B".into(), "n1".into()];
     let messages = vec![message(0, 1, 71_000, Some(75_000))];
     let judged = Judged::new(Recording { lanes, messages, ..timed(STALE).recording }, None).unwrap();
@@ -74,7 +75,7 @@ fn the_misfit_is_marked_on_the_lane_of_its_client() {
 #[test]
 fn thousands_of_lanes_at_one_instant_make_a_small_picture() {
     let lanes = (0..3000).map(|lane| format!("node {lane}")).collect();
-    let messages = (0..9000).map(|it| message(it % 2, it / 2, 5, Some(5))).collect();
+    let messages = (0..9000).map(|i| message(i % 2, i / 2, 5, Some(5))).collect();
     let drawing = at(&Judged::new(Recording { lanes, messages, ..Recording::default() }, None).unwrap(), Messages, 390);
     assert!(drawing.svg.len() < 30_000);
     assert!(drawing.legend.contains("left out for lack of room"));
@@ -87,6 +88,6 @@ fn a_finished_span_of_a_trace_shows_its_duration() {
     let trace = read(&format!(r#"{{"resourceSpans": [{{"scopeSpans": [{{"spans": {spans}}}]}}]}}"#)).unwrap();
     let drawing = at(&Judged::new(trace, None).unwrap(), Messages, 700);
     let labels = words(parse(&drawing).root());
-    assert!(["12.3 ms · pay", "wait (error) (no end)"].iter().all(|it| labels.contains(&it.to_string())), "{labels:?}");
+    assert!(["12.3 ms · pay", "wait (error) (no end)"].iter().all(|label| labels.contains(&label.to_string())), "{labels:?}");
     assert_eq!(drawing.stops[0].sentence, "From 0 to 12.345678 ms, unknown_service: pay, 12.3 ms.");
 }

@@ -1,4 +1,4 @@
-//! Histories as bars.
+//! Tests of the diagram that draws a history's operations as bars.
 
 use crate::samples::{STALE, TWO_KEYS, UNFENCED, WRITE_SKEW, judged, register, timed};
 use crate::seen::{self, all, at, number, parse, part, rect, stop, words};
@@ -6,7 +6,7 @@ use switchyard_diagram::View::Operations;
 use switchyard_diagram::{Judged, Options, Recording, Severity, Span, text};
 
 #[test]
-fn each_number_stands_on_its_bar_over_the_value_that_the_bar_has() {
+fn order_numbers_lie_on_their_bars_above_the_matching_value() {
     let drawing = at(&timed(STALE), Operations, 700);
     let document = parse(&drawing);
     let band = part(&document, "band").unwrap();
@@ -14,22 +14,22 @@ fn each_number_stands_on_its_bar_over_the_value_that_the_bar_has() {
     let numbers: Vec<_> = all(part(&document, "order").unwrap(), "text").map(|text| number(text, "x")).collect();
     assert!(numbers.len() == 10, "{numbers:?}");
     assert!(numbers.is_sorted(), "{numbers:?}");
-    for (place, x) in numbers.into_iter().enumerate() {
-        let bar = stop(&document, place);
-        let [left, _, right, _] = rect(stop(&document, place));
+    for (index, x) in numbers.into_iter().enumerate() {
+        let bar = stop(&document, index);
+        let seen::Bounds { left, right, .. } = rect(stop(&document, index));
         assert!(left <= x);
         assert!(x <= right);
-        assert!(drawing.stops[place].sentence.contains(&format!("Number {} ", place + 1)));
-        let value = all(band, "rect").filter(|stretch| number(*stretch, "x") <= x).count() - 1;
+        assert!(drawing.stops[index].sentence.contains(&format!("Number {} ", index + 1)));
+        let value = all(band, "rect").filter(|segment| number(*segment, "x") <= x).count() - 1;
         assert!(words(bar)[0].ends_with(&value.to_string()), "{:?} over {value}", words(bar));
     }
     assert_eq!(drawing.stops[10].sentence, "B: read 2, from 71 ms to 83 ms. It fits nowhere.");
     let line = seen::path(part(&document, "line").unwrap())[0];
-    assert!((line - rect(stop(&document, 10))[2]).abs() < 0.2);
+    assert!((line - rect(stop(&document, 10)).right).abs() < 0.2);
 }
 
 #[test]
-fn of_a_hundred_operations_text_leaves_first_then_numbers_and_the_rest_stays() {
+fn narrower_pictures_drop_labels_first_and_then_order_numbers() {
     let judged = timed(&register(5, 100, Some(88)));
     let mut stages = Vec::new();
     for width in [1600, 1100, 700, 600, 500, 390, 320] {
@@ -42,28 +42,28 @@ fn of_a_hundred_operations_text_leaves_first_then_numbers_and_the_rest_stays() {
         assert!(all(part(&document, "band").unwrap(), "rect").count() > 30);
         assert!(part(&document, "culprit").is_some());
         assert!(words(document.root()).contains(&"read 1".to_owned()), "{width}");
-        assert!((0..100).map(|id| rect(stop(&document, id))).all(|[left, _, right, _]| right - left >= 3.0));
+        assert!((0..100).map(|id| rect(stop(&document, id))).all(|seen::Bounds { left, right, .. }| right - left >= 3.0));
     }
     stages.dedup();
     assert_eq!(stages, [(true, true), (false, true), (false, false)]);
 }
 
 #[test]
-fn a_long_history_shows_a_window_around_the_misfit_that_can_be_moved() {
+fn long_history_shows_a_movable_window_around_the_violation() {
     let judged = timed(&register(50, 20_000, Some(15_000)));
     let chosen = at(&judged, Operations, 700);
     assert!(chosen.stops.iter().any(|stop| stop.sentence.ends_with("It fits nowhere.")));
     assert!(chosen.stops.len() < 130);
     assert!(chosen.whole.0 < chosen.window.0);
     assert!(chosen.window.1 < chosen.whole.1);
-    let moved = |window| judged.draw(&Options { window: Some(window), ..Options::default() });
-    let early = moved((100_000, 120_000));
+    let draw_window = |window| judged.draw(&Options { window: Some(window), ..Options::default() });
+    let early = draw_window((100_000, 120_000));
     assert_eq!(early.window, (100_000, 120_000));
     assert!(part(&parse(&early), "band").is_some());
     assert!(part(&parse(&early), "line").is_none());
     assert!((20..30).contains(&early.stops.len()));
     assert!(early.legend.contains("Shown: 100 ms to 120 ms"));
-    let everything = moved((i64::MAX, i64::MIN));
+    let everything = draw_window((i64::MAX, i64::MIN));
     assert!((390..=460).contains(&everything.stops.len()));
     assert!(everything.svg.len() < 300_000);
 }
@@ -76,7 +76,7 @@ fn thousands_of_operations_at_one_instant_make_a_bounded_picture() {
 }
 
 #[test]
-fn what_follows_an_early_misfit_is_cut_off() {
+fn operations_after_an_early_violation_are_omitted() {
     let drawing = at(&timed(&register(5, 100, Some(20))), Operations, 700);
     assert!((21..30).contains(&drawing.stops.len()), "{:?}", drawing.window);
     assert!(drawing.window.0 == drawing.whole.0, "{:?}", drawing.window);
@@ -85,10 +85,10 @@ fn what_follows_an_early_misfit_is_cut_off() {
 #[test]
 fn linearizability_shows_one_key_and_sequential_consistency_all() {
     let history = "A,write,a,1,0,1\nB,write,b,1,0,1\nB,write,b,2,2,3\nA,read,b,1,4,5";
-    let one = judged(history, "linearizable");
-    assert_eq!(one.keys(), vec!["b".to_owned(), "a".to_owned()]);
-    assert!(one.shows_one_key());
-    let bars = |key: &str| one.draw(&Options { key: Some(key.to_owned()), ..Options::default() }).stops.len();
+    let linearizable = judged(history, "linearizable");
+    assert_eq!(linearizable.keys(), vec!["b".to_owned(), "a".to_owned()]);
+    assert!(linearizable.shows_one_key());
+    let bars = |key: &str| linearizable.draw(&Options { key: Some(key.to_owned()), ..Options::default() }).stops.len();
     assert_eq!([bars("a"), bars("b"), bars("none")], [1, 3, 3]);
     let drawing = at(&judged(TWO_KEYS, "sequential"), Operations, 700);
     let labels = words(parse(&drawing).root());
@@ -106,7 +106,7 @@ fn findings_are_arrows_between_their_operations() {
 }
 
 #[test]
-fn a_pause_of_a_client_stands_in_its_row() {
+fn client_pause_is_drawn_in_its_row() {
     let pause = |lane| Span { lane, from: 2, to: 8, text: text!("paused", "暂停"), tone: Severity::Fault };
     let history = judged("A,write,x,1,0,1\nB,write,x,2,3,6\nA,read,x,2,9,10", "").recording;
     let recording = Recording { lanes: vec!["n1".into(), "A".into()], spans: vec![pause(0), pause(1)], ..history };
@@ -118,7 +118,7 @@ fn a_pause_of_a_client_stands_in_its_row() {
 }
 
 #[test]
-fn long_pauses_do_not_crush_the_bars() {
+fn long_pauses_do_not_make_the_bars_too_narrow() {
     let drawing = at(&judged("A,write,x,1,0,1\nB,read,x,1,5000,5001\nA,read,x,1,90000,90001", ""), Operations, 390);
     let document = parse(&drawing);
     assert_eq!([0, 1, 2].map(|id| words(stop(&document, id)).concat()), ["write 1", "read 1", "read 1"]);

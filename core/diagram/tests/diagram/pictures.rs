@@ -9,7 +9,7 @@ use switchyard_diagram::{View, chances, point_of_no_return, read};
 use switchyard_history::Consistency;
 
 #[test]
-fn no_text_meets_another_or_leaves_the_picture() {
+fn no_text_overlaps_another_or_leaves_the_picture() {
     let settings = [
         (320, Theme::Page, Language::En),
         (390, Theme::Dark, Language::Zh),
@@ -30,7 +30,7 @@ fn no_text_meets_another_or_leaves_the_picture() {
 }
 
 #[test]
-fn a_page_gets_the_tokens_of_its_style_sheet_and_a_file_their_values() {
+fn page_theme_uses_css_variables_and_standalone_themes_use_their_values() {
     let tokens = include_str!("../../../../static/styles/tokens.css");
     let values =
         |token: &str| -> Vec<_> { tokens.split(&format!(" {token}: ")).skip(1).map(|rest| &rest[..7]).collect() };
@@ -43,7 +43,7 @@ fn a_page_gets_the_tokens_of_its_style_sheet_and_a_file_their_values() {
         assert!(!page.svg.contains("=\"#"), "{name}");
         assert!(!light.svg.contains("var("), "{name}");
         let used: std::collections::BTreeSet<_> =
-            page.svg.split("var(").skip(1).filter_map(|it| it.split(')').next()).collect();
+            page.svg.split("var(").skip(1).filter_map(|rest| rest.split(')').next()).collect();
         for token in used {
             assert!(light.svg.contains(values(token)[0]), "{name}: {token}");
             assert!(dark.svg.contains(values(token)[1]), "{name}: {token}");
@@ -58,51 +58,51 @@ fn a_page_gets_the_tokens_of_its_style_sheet_and_a_file_their_values() {
 
 #[test]
 fn markup_in_names_and_values_stays_text() {
-    let words = "<b>&\"'\u{1}\u{ffff}]]>";
+    let markup = "<b>&\"'\u{1}\u{ffff}]]>";
     let mut recording = judged("<b>&,write,<i>,<u>&amp;,0,1\n<b>&,read,<i>,</text>,2,3", "").recording;
-    recording.lanes = vec![words.into(), "b".into()];
-    recording.messages.push(Message { from: 0, to: 1, sent: 0, arrived: Some(1), label: words.into() });
-    recording.marks.push(Mark { lane: 0, at: 1, text: Text::untranslated(words), tone: Severity::Bad });
-    recording.broken = Some(ViolatedProperty { promise: "p", at: 1, text: Text::untranslated(words) });
+    recording.lanes = vec![markup.into(), "b".into()];
+    recording.messages.push(Message { from: 0, to: 1, sent: 0, arrived: Some(1), label: markup.into() });
+    recording.marks.push(Mark { lane: 0, at: 1, text: Text::untranslated(markup), tone: Severity::Bad });
+    recording.broken = Some(ViolatedProperty { promise: "p", at: 1, text: Text::untranslated(markup) });
     let judged = Judged::new(recording, None).unwrap();
     for (view, theme) in judged.views().into_iter().flat_map(|view| [(view, Theme::Page), (view, Theme::Print)]) {
         let drawing = judged.draw(&Options { view, theme, ..Options::default() });
-        let known = ["svg", "title", "desc", "g", "rect", "path", "circle", "text"];
+        let allowed_tags = ["svg", "title", "desc", "g", "rect", "path", "circle", "text"];
         let document = parse(&drawing);
-        assert!(document.descendants().filter(|it| it.is_element()).all(|it| known.contains(&it.tag_name().name())));
-        assert!(crate::seen::words(document.root()).iter().any(|text| text.starts_with("<b>&")));
+        assert!(document.descendants().filter(|node| node.is_element()).all(|node| allowed_tags.contains(&node.tag_name().name())));
+        assert!(words(document.root()).iter().any(|text| text.starts_with("<b>&")));
     }
 }
 
 const TIMES: [i64; 8] = [i64::MIN, -1, 0, 1, 2, 7, i64::MAX - 1, i64::MAX];
 
-fn options(dice: &mut Dice, view: View) -> Options {
-    let window = (dice.below(3) == 0).then(|| (TIMES[dice.below(8)], [3, 20, i64::MAX][dice.below(3)]));
-    let width = [0, 390, 700, u32::MAX][dice.below(4)];
-    let language = [Language::En, Language::Zh][dice.below(2)];
-    Options { view, width, language, window, theme: [Theme::Page, Theme::Light][dice.below(2)], key: None }
+fn options(rng: &mut Dice, view: View) -> Options {
+    let window = (rng.below(3) == 0).then(|| (TIMES[rng.below(8)], [3, 20, i64::MAX][rng.below(3)]));
+    let width = [0, 390, 700, u32::MAX][rng.below(4)];
+    let language = [Language::En, Language::Zh][rng.below(2)];
+    Options { view, width, language, window, theme: [Theme::Page, Theme::Light][rng.below(2)], key: None }
 }
 
 #[test]
 fn random_histories_are_drawn_tidily_under_every_model() {
-    let mut dice = Dice(1);
+    let mut rng = Dice(1);
     let mut verdicts = [0, 0];
     for round in 0..300 {
         let mut table = "client,operation,key,value,called,answered,result\n".to_owned();
-        let mut free = [0; 4];
-        for written in 1..2 + dice.below(14) {
-            let client = dice.below(4);
-            let key = ["x", "x", "y"][dice.below(3)];
-            let called = free[client] + dice.below(6);
-            free[client] = called + dice.below(9);
-            let (verb, value) = if dice.below(2) == 0 { ("write", written) } else { ("read", dice.below(written)) };
-            let end = [",unknown".to_owned(), format!("{},fail", free[client])].get(dice.below(9)).cloned();
+        let mut idle_from = [0; 4];
+        for written in 1..2 + rng.below(14) {
+            let client = rng.below(4);
+            let key = ["x", "x", "y"][rng.below(3)];
+            let called = idle_from[client] + rng.below(6);
+            idle_from[client] = called + rng.below(9);
+            let (verb, value) = if rng.below(2) == 0 { ("write", written) } else { ("read", rng.below(written)) };
+            let end = [",unknown".to_owned(), format!("{},fail", idle_from[client])].get(rng.below(9)).cloned();
             table +=
-                &format!("c{client},{verb},{key},{value},{called},{}\n", end.unwrap_or(format!("{},ok", free[client])));
+                &format!("c{client},{verb},{key},{value},{called},{}\n", end.unwrap_or(format!("{},ok", idle_from[client])));
         }
         let mut recording = read(&table).unwrap();
         if round % 7 == 0 {
-            // Stretched over all of i64, in the same order.
+            // Spread the times over the whole range of `i64`, preserving their order.
             let stretch = |time: i64| (i128::from(i64::MIN) + i128::from(time) * (1 << 59)).min(i64::MAX.into()) as i64;
             for operation in &mut recording.history.as_mut().unwrap().operations {
                 operation.called = stretch(operation.called);
@@ -110,10 +110,10 @@ fn random_histories_are_drawn_tidily_under_every_model() {
             }
             recording.scale = Scale::Microseconds;
         }
-        let consistency = Consistency::ALL[if round % 2 == 0 { 0 } else { dice.below(12) }].1;
+        let consistency = Consistency::ALL[if round % 2 == 0 { 0 } else { rng.below(12) }].1;
         let Ok(judged) = Judged::new(recording, Some(consistency)) else { continue };
         verdicts[usize::from(judged.story(Language::En).holds == Some(true))] += 1;
-        let options = options(&mut dice, View::Operations);
+        let options = options(&mut rng, View::Operations);
         assert_is_tidy(&judged.draw(&options), &format!("{consistency:?} {options:?}\n{table}"));
     }
     assert!(verdicts.iter().all(|count| *count > 30), "{verdicts:?}");
@@ -121,35 +121,35 @@ fn random_histories_are_drawn_tidily_under_every_model() {
 
 #[test]
 fn disorderly_recordings_with_extreme_times_are_drawn_tidily() {
-    let mut dice = Dice(2);
+    let mut rng = Dice(2);
     for _ in 0..200 {
-        let lanes = dice.below(14);
-        let scale = [Scale::Plain, Scale::Steps, Scale::Microseconds][dice.below(3)];
+        let lanes = rng.below(14);
+        let scale = [Scale::Plain, Scale::Steps, Scale::Microseconds][rng.below(3)];
         let mut recording =
-            Recording { scale, lanes: (0..lanes).map(|it| "lane".repeat(it)).collect(), ..Recording::default() };
-        for _ in 0..dice.below(12) {
-            let [from, to] = [(); 2].map(|()| dice.below(lanes + 1));
-            let [at, end] = [(); 2].map(|()| TIMES[dice.below(8)]);
-            let label = ["word ", "字", "W"][dice.below(3)].repeat(dice.below(30));
+            Recording { scale, lanes: (0..lanes).map(|i| "lane".repeat(i)).collect(), ..Recording::default() };
+        for _ in 0..rng.below(12) {
+            let [from, to] = [(); 2].map(|()| rng.below(lanes + 1));
+            let [at, end] = [(); 2].map(|()| TIMES[rng.below(8)]);
+            let label = ["word ", "字", "W"][rng.below(3)].repeat(rng.below(30));
             let text = Text::untranslated(&*label);
-            let tone = [Severity::Plain, Severity::Bad][dice.below(2)];
-            match dice.below(5) {
-                0 => recording.marks.push(Mark { lane: from, at, text, tone }),
-                1 => recording.spans.push(Span { lane: from, from: at, to: end, text, tone }),
+            let severity = [Severity::Plain, Severity::Bad][rng.below(2)];
+            match rng.below(5) {
+                0 => recording.marks.push(Mark { lane: from, at, text, tone: severity }),
+                1 => recording.spans.push(Span { lane: from, from: at, to: end, text, tone: severity }),
                 2 => recording.broken = Some(ViolatedProperty { promise: "p", at, text }),
-                lost => {
-                    recording.messages.push(Message { from, to, sent: at, arrived: (lost == 3).then_some(end), label })
+                choice => {
+                    recording.messages.push(Message { from, to, sent: at, arrived: (choice == 3).then_some(end), label })
                 }
             }
         }
-        let options = options(&mut dice, View::Messages);
+        let options = options(&mut rng, View::Messages);
         let name = format!("{recording:?}");
         assert_is_tidy(&Judged::new(recording, None).unwrap().draw(&options), &format!("{options:?} {name}"));
     }
 }
 
 #[test]
-fn the_point_of_no_return_begins_the_last_certainty_or_ends_the_steepest_rise() {
+fn point_of_no_return_is_where_failure_becomes_certain_or_rises_most() {
     let cases: [(&[u32], _); 5] = [
         (&[1, 40, 39, 40, 40], Some(3)),
         (&[40, 40], Some(0)),
@@ -157,8 +157,8 @@ fn the_point_of_no_return_begins_the_last_certainty_or_ends_the_steepest_rise() 
         (&[9, 9, 2], None),
         (&[], None),
     ];
-    for (hits, turn) in cases {
-        assert_eq!(point_of_no_return(&curve(hits)), turn, "{hits:?}");
+    for (hits, expected_index) in cases {
+        assert_eq!(point_of_no_return(&curve(hits)), expected_index, "{hits:?}");
     }
     let drawing = chances(&curve(&[3, 40, 40]), Scale::Microseconds, &Options::default());
     let expected = "From 20 ms, 40 of 40 futures go wrong. Just before: n1 crashes. This is the point of no return.";

@@ -1,13 +1,13 @@
-//! Logs and traces from files.
+//! Tests of parsing logs and traces.
 
 use crate::samples::{GOVECTOR, OTLP, STALE, WRITE_SKEW};
 use switchyard_diagram::{Judged, Language, Options, Recording, Selection, Severity, View, read, read_with};
 
-/// Each message as `from@sent>to@arrived`.
+/// Formats each message as `from@sent>to@arrived`.
 fn messages(recording: &Recording) -> Vec<String> {
     let name = |lane: usize| &recording.lanes[lane];
     let arrows = recording.messages.iter();
-    arrows.map(|it| format!("{}@{}>{}@{}", name(it.from), it.sent, name(it.to), it.arrived.unwrap_or(-1))).collect()
+    arrows.map(|message| format!("{}@{}>{}@{}", name(message.from), message.sent, name(message.to), message.arrived.unwrap_or(-1))).collect()
 }
 
 #[test]
@@ -47,7 +47,7 @@ fn every_layout_of_a_log_gives_the_same_events() {
 }
 
 #[test]
-fn the_events_of_our_own_log_lose_their_braces() {
+fn json_events_in_switchyard_logs_are_flattened() {
     let log = "\n\n1.5ms {\"event\":\"task_started\",\"task\":3}\nclient:web {\"client:web\":1}\n";
     assert_eq!(read(log).unwrap().marks[0].text.en, "1.5ms task started task=3");
 }
@@ -61,8 +61,8 @@ fn services_are_lanes_and_calls_between_them_messages() {
         "payment@66000000>shop@70000000",
     ];
     assert_eq!(messages(&recording), expected);
-    let tones: Vec<_> = recording.spans.iter().map(|span| span.tone).collect();
-    assert_eq!(tones, vec![Severity::Plain, Severity::Plain, Severity::Fault, Severity::Plain]);
+    let severities: Vec<_> = recording.spans.iter().map(|span| span.tone).collect();
+    assert_eq!(severities, vec![Severity::Plain, Severity::Plain, Severity::Fault, Severity::Plain]);
     assert_eq!(recording.marks.len(), 1);
 }
 
@@ -104,7 +104,7 @@ fn an_error_has_its_line_and_column() {
 }
 
 #[test]
-fn every_beginning_of_a_file_gives_a_recording_or_an_error_within_it() {
+fn truncated_file_gives_a_recording_or_an_error_within_it() {
     for text in [GOVECTOR, OTLP] {
         for end in (0..text.len()).step_by(7) {
             let line = read(&text[..end]).err().map_or(1, |error| error.place.line);
@@ -114,18 +114,19 @@ fn every_beginning_of_a_file_gives_a_recording_or_an_error_within_it() {
 }
 
 #[test]
-fn an_execution_and_an_expression_can_be_chosen_and_what_is_left_out_is_said() {
+fn selection_chooses_execution_and_pattern_and_skipped_lines_are_reported() {
     let log = "=== one ===\nfirst@a@{\"a\":1}\nnoise\n=== two ===\nsecond@a@{\"a\":1}";
     let mut selection = Selection::default();
-    (selection.execution, selection.pattern) = (1, Some("(?<event>.*)@(?<host>.*)@(?<clock>.*)".to_owned()));
-    let story = Judged::new(read_with(log, &selection).unwrap(), None).unwrap().story(Language::En);
+    selection.execution = 1;
+selection.pattern = Some("(?<event>.*)@(?<host>.*)@(?<clock>.*)".to_owned());
+    let caption = Judged::new(read_with(log, &selection).unwrap(), None).unwrap().story(Language::En);
     assert_eq!(read_with(log, &selection).unwrap().marks[0].text.en, "second");
-    assert_eq!(story.summary, "Nothing was checked: a trace specifies no property.");
+    assert_eq!(caption.summary, "Nothing was checked: a trace specifies no property.");
     let facts = [
         "This is execution 2 of the log's 2.",
         "Lines of the file that are left out: 1, of which line 3 is the first.",
     ];
-    assert_eq!(story.facts[1..], facts);
+    assert_eq!(caption.facts[1..], facts);
     selection.execution = 2;
     assert!(read_with(log, &selection).unwrap_err().to_string().ends_with("there is no execution 3: expected 1 to 2"));
 }
@@ -152,8 +153,8 @@ fn jaegers_two_forms_are_read() {
 #[test]
 fn the_pages_of_a_long_recording_show_all_of_it() {
     let log: String = (1..=300).map(|count| format!("event{count}.\na {{\"a\":{count}}}\n")).collect();
-    let table: String = (1..=100).map(|it| format!("A,write,x,{it},{},{}\n", 2 * it, 2 * it + 1)).collect();
-    for (text, view, all) in [(log, View::Messages, 300), (table, View::Operations, 100)] {
+    let table: String = (1..=100).map(|i| format!("A,write,x,{i},{},{}\n", 2 * i, 2 * i + 1)).collect();
+    for (text, view, event_count) in [(log, View::Messages, 300), (table, View::Operations, 100)] {
         let judged = Judged::new(read(&text).unwrap(), None).unwrap();
         let options = Options { view, ..Options::default() };
         let pages = judged.pages(&options);
@@ -161,7 +162,7 @@ fn the_pages_of_a_long_recording_show_all_of_it() {
             pages.iter().flat_map(|page| judged.draw(&Options { window: Some(*page), ..options.clone() }).stops);
         let shown: std::collections::BTreeSet<_> = stops.map(|stop| stop.at).collect();
         assert_eq!(pages.len(), 4);
-        assert_eq!(shown.len(), all);
+        assert_eq!(shown.len(), event_count);
     }
 }
 

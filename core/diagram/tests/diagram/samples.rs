@@ -5,7 +5,7 @@ use switchyard_diagram::{
 };
 use switchyard_history::Consistency;
 
-/// B reads 2 after it has read 3; in microseconds.
+/// A history in which B reads 2 after it has read 3. Times are in microseconds.
 pub const STALE: &str = "A,write,x,1,4000,17000\nB,read,x,0,5000,16000\nC,read,x,1,13000,25000\nA,read,x,1,21000,32000
 B,write,x,2,22000,37000\nC,read,x,2,31000,43000\nA,write,x,3,44000,60000\nC,read,x,2,47000,58000
 B,read,x,3,52000,66000\nC,read,x,3,66000,78000\nB,read,x,2,71000,83000\nA,read,x,3,74000,89000";
@@ -50,7 +50,7 @@ pub const OTLP: &str = r#"{"resourceSpans":[{"resource":{"attributes":[{"key":"s
 {"resourceSpans":[{"scopeSpans":[{"spans":[{"traceId":"t","spanId":"d","parentSpanId":"c","name":"SELECT card","startTimeUnixNano":"1700000000020000000","endTimeUnixNano":"1700000000030000000"}]}]}]}"#;
 
 /// Knuth's linear congruential generator.
-pub struct Dice(pub u64);
+/*>>Lcg*/ pub struct Dice(pub u64);
 
 impl Dice {
     pub fn below(&mut self, bound: usize) -> usize {
@@ -63,21 +63,21 @@ pub fn judged(text: &str, consistency: &str) -> Judged {
     Judged::new(read(text).expect("a sample"), Consistency::named(consistency)).expect("a sample")
 }
 
-pub fn timed(text: &str) -> Judged {
+/*>>judged_in_microseconds*/ pub fn timed(text: &str) -> Judged {
     Judged::new(Recording { scale: Scale::Microseconds, ..read(text).expect("a sample") }, None).expect("a sample")
 }
 
-/// A register whose operations take effect a millisecond apart. The one at `stale`, if any, reads the first value.
+/// Returns a CSV history of a register whose operations take effect a millisecond apart. The operation at index `stale`, if any, reads the first value written.
 pub fn register(clients: usize, operations: usize, stale: Option<usize>) -> String {
-    let mut dice = Dice(7);
+    let mut rng = Dice(7);
     let mut value = 0;
     let mut table = String::new();
     for number in 0..operations {
         let at = 1000 * (number + 3);
-        let reach = 490 * clients.min(5);
-        let called = at - reach / 3 - dice.below(reach * 2 / 3);
-        let answered = at + reach / 3 + dice.below(reach * 2 / 3);
-        let writes = number == 0 || (dice.below(3) == 0 && stale != Some(number));
+        let max_offset = 490 * clients.min(5);
+        let called = at - max_offset / 3 - rng.below(max_offset * 2 / 3);
+        let answered = at + max_offset / 3 + rng.below(max_offset * 2 / 3);
+        let writes = number == 0 || (rng.below(3) == 0 && stale != Some(number));
         value += usize::from(writes);
         let verb = if writes { "write" } else { "read" };
         let seen = if stale == Some(number) { 1 } else { value };
@@ -86,22 +86,22 @@ pub fn register(clients: usize, operations: usize, stale: Option<usize>) -> Stri
     table
 }
 
-/// Elections among `nodes`, one in every three steps, with messages that are lost.
+/// Returns a recording of elections among `nodes` nodes, one every three steps, with some lost messages.
 pub fn elections(nodes: usize, steps: i64) -> Judged {
     let lanes = (1..=nodes).map(|node| format!("n{node}")).collect();
     let mut recording = Recording { scale: Scale::Steps, lanes, ..Recording::default() };
-    let mut dice = Dice(3);
+    let mut rng = Dice(3);
     for at in (1..steps).step_by(3) {
-        let lane = dice.below(nodes);
+        let lane = rng.below(nodes);
         let term = at / 3 + 1;
-        let voter = (lane + 1 + dice.below(nodes - 1)) % nodes;
+        let voter = (lane + 1 + rng.below(nodes - 1)) % nodes;
         let mut send = |from, to, sent, arrived, label: &str| {
             recording.messages.push(Message { from, to, sent, arrived, label: label.to_owned() });
         };
         let others = || (0..nodes).filter(|to| *to != lane);
         others().for_each(|to| send(lane, to, at, (to == voter).then_some(at + 1), "RequestVote"));
         send(voter, lane, at + 1, Some(at + 2), "Vote");
-        others().for_each(|to| send(lane, to, at + 2, (dice.below(2) == 0).then_some(at + 2), "AppendEntries"));
+        others().for_each(|to| send(lane, to, at + 2, (rng.below(2) == 0).then_some(at + 2), "AppendEntries"));
         recording.marks.extend([
             Mark { lane, at, text: text!("stands in term {term}", "在任期 {term} 参选"), tone: Severity::Plain },
             Mark {
@@ -125,11 +125,11 @@ pub fn elections(nodes: usize, steps: i64) -> Judged {
 }
 
 pub fn curve(hits: &[u32]) -> Vec<Chance> {
-    let chance = |(place, &hits): (usize, &u32)| {
-        let causes = Vec::from_iter((place % 2 == 1).then(|| text!("n{place} crashes", "n{place} 崩溃")));
-        Chance { at: 20_000 * place as i64, hits, samples: 40, causes }
+    let estimate = |(index, &hits): (usize, &u32)| {
+        let causes = Vec::from_iter((index % 2 == 1).then(|| text!("n{index} crashes", "n{index} 崩溃")));
+        Chance { at: 20_000 * index as i64, hits, samples: 40, causes }
     };
-    hits.iter().enumerate().map(chance).collect()
+    hits.iter().enumerate().map(estimate).collect()
 }
 
 pub fn all() -> Vec<(&'static str, Judged)> {

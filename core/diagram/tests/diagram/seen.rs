@@ -3,10 +3,16 @@
 use roxmltree::{Document, Node};
 use switchyard_diagram::{Drawing, Judged, Options, View};
 
-/// Left, top, right, bottom.
-pub type Bounds = [f64; 4];
+/// A bounding box.
+#[derive(Debug)]
+pub struct Bounds {
+pub left: f64,
+pub top: f64,
+pub right: f64,
+pub bottom: f64,
+}
 
-pub fn at(judged: &Judged, view: View, width: u32) -> Drawing {
+/*>>draw_at_width*/ pub fn at(judged: &Judged, view: View, width: u32) -> Drawing {
     judged.draw(&Options { view, width, ..Options::default() })
 }
 
@@ -18,38 +24,38 @@ pub fn number(node: Node, name: &str) -> f64 {
     node.attribute(name).and_then(|value| value.parse().ok()).unwrap_or_else(|| panic!("no {name} in {node:?}"))
 }
 
-pub fn part<'d>(document: &'d Document, name: &str) -> Option<Node<'d, 'd>> {
+/*>>find_part*/ pub fn part<'d>(document: &'d Document, name: &str) -> Option<Node<'d, 'd>> {
     document.descendants().find(|node| node.attribute("data-part") == Some(name))
 }
 
-pub fn stop<'d>(document: &'d Document, id: usize) -> Node<'d, 'd> {
+/*>>find_stop*/ pub fn stop<'d>(document: &'d Document, id: usize) -> Node<'d, 'd> {
     document.descendants().find(|node| node.attribute("data-stop") == Some(&id.to_string())).expect("a stop's element")
 }
 
-pub fn all<'d>(node: Node<'d, 'd>, tag: &'static str) -> impl Iterator<Item = Node<'d, 'd>> {
+/*>>elements_by_tag*/ pub fn all<'d>(node: Node<'d, 'd>, tag: &'static str) -> impl Iterator<Item = Node<'d, 'd>> {
     node.descendants().filter(move |node| node.has_tag_name(tag))
 }
 
-pub fn words(node: Node) -> Vec<String> {
-    node.descendants().filter(|it| it.has_tag_name("text")).map(|it| it.text().unwrap_or("").to_owned()).collect()
+/*>>text_contents*/ pub fn words(node: Node) -> Vec<String> {
+    node.descendants().filter(|element| element.has_tag_name("text")).map(|element| element.text().unwrap_or("").to_owned()).collect()
 }
 
-/// The first rectangle within an element.
+/// Returns the bounds of the first rectangle within `node`.
 pub fn rect(node: Node) -> Bounds {
-    let rect = node.descendants().find(|it| it.has_tag_name("rect")).expect("a rectangle");
+    let rect = node.descendants().find(|element| element.has_tag_name("rect")).expect("a rectangle");
     let [x, y, width, height] = ["x", "y", "width", "height"].map(|name| number(rect, name));
-    [x, y, x + width, y + height]
+    Bounds { left: x, top: y, right: x + width, bottom: y + height }
 }
 
-/// The numbers of the first path within an element.
+/// Returns the coordinates of the first path within `node`.
 pub fn path(node: Node) -> Vec<f64> {
-    let data = node.descendants().find_map(|it| it.attribute("d")).expect("a path");
+    let data = node.descendants().find_map(|element| element.attribute("d")).expect("a path");
     data.split(['M', 'L', 'C', ' ']).filter_map(|part| part.parse().ok()).collect()
 }
 
-/// Where a text stands, by about the widths of Helvetica, which are not those that the layout reckons with.
+/// Estimates the bounds of a text element from approximate Helvetica widths, which are independent of the widths that the layout uses.
 pub fn text_bounds(text: Node) -> Bounds {
-    let ems = |letter: char| match letter {
+    let ems = |ch: char| match ch {
         'i' | 'j' | 'l' | 'I' | 'f' | 't' | 'r' | ' ' | '.' | ',' | ':' | ';' | '\'' | '(' | ')' | '[' | ']' | '/'
         | '-' => 0.28,
         'A'..='Z' | 'm' | 'w' => 0.7,
@@ -58,33 +64,33 @@ pub fn text_bounds(text: Node) -> Bounds {
     };
     let size = number(text, "font-size");
     let width = size * text.text().unwrap_or("").chars().map(ems).sum::<f64>();
-    let moved = text.ancestors().find_map(|it| it.attribute("transform")).unwrap_or("(0 0)");
-    let moved: Vec<f64> = moved.split(['(', ' ', ')']).filter_map(|part| part.parse().ok()).collect();
-    let x = number(text, "x") + moved[0] - if text.has_attribute("text-anchor") { width / 2.0 } else { 0.0 };
-    let y = number(text, "y") + moved[1];
-    [x, y - 0.8 * size, x + width, y + 0.2 * size]
+    let translation = text.ancestors().find_map(|element| element.attribute("transform")).unwrap_or("(0 0)");
+    let translation: Vec<f64> = translation.split(['(', ' ', ')']).filter_map(|part| part.parse().ok()).collect();
+    let x = number(text, "x") + translation[0] - if text.has_attribute("text-anchor") { width / 2.0 } else { 0.0 };
+    let y = number(text, "y") + translation[1];
+    Bounds { left: x, top: y - 0.8 * size, right: x + width, bottom: y + 0.2 * size }
 }
 
-/// No text meets another or leaves the picture, and every stop has exactly one element.
+/// Asserts that no text overlaps another or leaves the picture, and that every keyboard focus stop has exactly one element.
 pub fn assert_is_tidy(drawing: &Drawing, name: &str) {
     let document = parse(drawing);
     let root = document.root_element();
     let texts: Vec<_> = all(root, "text").map(|text| (text.text(), text_bounds(text))).collect();
     let width = number(root, "width");
     let height = number(root, "height");
-    for (place, (text, a)) in texts.iter().enumerate() {
-        assert!(a[0] >= -0.1, "{name}: {text:?} at {a:?}");
-        assert!(a[1] >= 0.0, "{name}: {text:?} at {a:?}");
-        assert!(a[2] <= width + 0.1, "{name}: {text:?} at {a:?}");
-        assert!(a[3] <= height, "{name}: {text:?} at {a:?}");
-        for (other, b) in &texts[..place] {
+    for (index, (text, a)) in texts.iter().enumerate() {
+        assert!(a.left >= -0.1, "{name}: {text:?} at {a:?}");
+        assert!(a.top >= 0.0, "{name}: {text:?} at {a:?}");
+        assert!(a.right <= width + 0.1, "{name}: {text:?} at {a:?}");
+        assert!(a.bottom <= height, "{name}: {text:?} at {a:?}");
+        for (other, b) in &texts[..index] {
             assert!(
-                a[2] <= b[0] || b[2] <= a[0] || a[3] <= b[1] || b[3] <= a[1],
+                a.right <= b.left || b.right <= a.left || a.bottom <= b.top || b.bottom <= a.top,
                 "{name}: {text:?} {a:?} meets {other:?} {b:?}"
             );
         }
     }
-    let mut ids: Vec<usize> = root.descendants().filter_map(|it| it.attribute("data-stop")?.parse().ok()).collect();
+    let mut ids: Vec<usize> = root.descendants().filter_map(|element| element.attribute("data-stop")?.parse().ok()).collect();
     ids.sort_unstable();
     assert_eq!(ids, drawing.stops.iter().map(|stop| stop.id).collect::<Vec<_>>(), "{name}");
 }

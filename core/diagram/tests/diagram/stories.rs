@@ -1,4 +1,4 @@
-//! Verdicts in sentences.
+//! Tests of the captions that explain verdicts.
 
 use crate::samples::{self, STALE, TWO_KEYS, UNFENCED, WRITE_SKEW, judged, timed};
 use std::collections::BTreeSet;
@@ -7,12 +7,12 @@ use switchyard_diagram::{Judged, View, ViolatedProperty, definition_of, read, te
 use switchyard_history::{Consistency, Criterion, Question, Work};
 
 #[test]
-fn a_stale_read_is_described_with_what_each_other_order_would_need() {
-    let story = timed(STALE).story(En);
-    assert_eq!(story.holds, Some(false));
-    assert_eq!(&*story.headline, "Not linearizable: B reads 2 after it has read 3.");
-    assert_eq!(story.summary, "The first 10 operations have a valid order. The next fits nowhere.");
-    let reasons: Vec<_> = story.reasons.iter().map(|(question, answer)| format!("{question} {answer}")).collect();
+fn stale_read_caption_rules_out_each_source_of_the_value() {
+    let caption = timed(STALE).story(En);
+    assert_eq!(caption.holds, Some(false));
+    assert_eq!(&*caption.headline, "Not linearizable: B reads 2 after it has read 3.");
+    assert_eq!(caption.summary, "The first 10 operations have a valid order. The next fits nowhere.");
+    let reasons: Vec<_> = caption.reasons.iter().map(|(question, answer)| format!("{question} {answer}")).collect();
     let expected = [
         "2 from B's write 2? No: B's read 3 comes later, and was answered 5 ms before B asked.",
         "2 from another write? No: no other operation writes 2.",
@@ -23,7 +23,7 @@ fn a_stale_read_is_described_with_what_each_other_order_would_need() {
 
 #[test]
 fn the_headline_gives_the_plainest_reason() {
-    let behind = "A,write,x,1,0,1\nA,write,x,2,2,3\nA,read,x,1,4,5";
+    let stale_history = "A,write,x,1,0,1\nA,write,x,2,2,3\nA,read,x,1,4,5";
     let cases = [
         ("A,read,x,7,0,1", "linearizable", "Not linearizable: A reads 7, which no operation writes."),
         ("A,read,x,7,0,1\nB,write,x,7,2,3", "linearizable", "Not linearizable: A reads 7 before it is written."),
@@ -33,10 +33,10 @@ fn the_headline_gives_the_plainest_reason() {
             "linearizable",
             "Not linearizable: B reads 1 after A has written 2.",
         ),
-        (behind, "linearizable", "Not linearizable: A reads 1 after it has written 2."),
-        (behind, "read-your-writes", "Read your writes is violated: A's read 1 misses A's write 2."),
-        (behind, "monotonic-reads", "Monotonic reads is satisfied."),
-        (behind, "bounded-staleness", "Not within the bound on staleness: A's read 1 is 1 version behind."),
+        (stale_history, "linearizable", "Not linearizable: A reads 1 after it has written 2."),
+        (stale_history, "read-your-writes", "Read your writes is violated: A's read 1 misses A's write 2."),
+        (stale_history, "monotonic-reads", "Monotonic reads is satisfied."),
+        (stale_history, "bounded-staleness", "Not within the bound on staleness: A's read 1 is 1 version behind."),
         (TWO_KEYS, "sequential", "Not sequentially consistent: B's read x = 0 fits nowhere."),
         (UNFENCED, "fencing", "Not fenced: client 0 writes with token 33 after client 1 has written with token 34."),
         (WRITE_SKEW, "serializable", "Not serializable: write skew."),
@@ -50,9 +50,9 @@ fn the_headline_gives_the_plainest_reason() {
 #[test]
 fn other_writes_are_ruled_out_only_when_all_are_named() {
     let writes: String = (0..6).map(|at| format!("A,write,x,1,{at}0,{at}5\n")).collect();
-    let story = judged(&format!("{writes}A,write,x,2,70,75\nB,read,x,1,80,85"), "").story(En);
-    assert_eq!(story.reasons.len(), 3, "{story:?}");
-    assert!(story.reasons.iter().all(|(question, _)| !question.contains("another")));
+    let caption = judged(&format!("{writes}A,write,x,2,70,75\nB,read,x,1,80,85"), "").story(En);
+    assert_eq!(caption.reasons.len(), 3, "{caption:?}");
+    assert!(caption.reasons.iter().all(|(question, _)| !question.contains("another")));
 }
 
 #[test]
@@ -61,16 +61,16 @@ fn a_cycle_is_described_once() {
 }
 
 #[test]
-fn a_violation_that_the_recording_reports_leads_story_and_views() {
+fn recorded_violation_comes_first_in_the_caption_and_the_views() {
     let mut recording = samples::elections(3, 7).recording;
     recording.history = timed("A,write,x,1,0,1").recording.history;
     recording.broken =
         Some(ViolatedProperty { promise: "one_leader", at: 7, text: text!("Two lead.", "两个领导者。") });
     let judged = Judged::new(recording.clone(), None).unwrap();
-    let story = judged.story(En);
-    assert_eq!(story.holds, Some(false));
-    assert_eq!(&*story.headline, "Two lead.");
-    assert_eq!(&*story.facts[0], "Linearizable.");
+    let caption = judged.story(En);
+    assert_eq!(caption.holds, Some(false));
+    assert_eq!(&*caption.headline, "Two lead.");
+    assert_eq!(&*caption.facts[0], "Linearizable.");
     assert_eq!(judged.views(), [View::Messages, View::Operations]);
     recording.broken = None;
     assert_eq!(Judged::new(recording, None).unwrap().views(), [View::Operations, View::Messages]);
@@ -100,27 +100,27 @@ fn the_weakest_and_the_strongest_isolation_level_have_verdicts_of_their_own() {
 #[test]
 fn eventual_consistency_holds_only_where_the_replicas_were_compared() {
     let mut recording = read(STALE).unwrap();
-    let story = Judged::new(recording.clone(), Some(Consistency::EVENTUAL)).unwrap().story(En);
-    assert_eq!(story.holds, None);
-    assert_eq!(&*story.facts[1], "A history does not show whether the replicas converge.");
-    let usual = Question::about(recording.history.as_ref().unwrap());
+    let caption = Judged::new(recording.clone(), Some(Consistency::EVENTUAL)).unwrap().story(En);
+    assert_eq!(caption.holds, None);
+    assert_eq!(&*caption.facts[1], "A history does not show whether the replicas converge.");
+    let default_question = Question::about(recording.history.as_ref().unwrap());
     for (work, eventual) in [(Work::DEFAULT, Some(true)), (Work(0), None)] {
-        recording.question = Some(Question { consistency: Consistency::EVENTUAL, work, ..usual });
+        recording.question = Some(Question { consistency: Consistency::EVENTUAL, work, ..default_question });
         let holds = |consistency| Judged::new(recording.clone(), Some(consistency)).unwrap().story(En).holds;
         assert_eq!([Consistency::EVENTUAL, Consistency::Linearizable].map(holds), [eventual, Some(false)]);
     }
 }
 
 #[test]
-fn every_sentence_of_a_story_has_its_chinese() {
-    let is_chinese = |text: &str| text.is_empty() || text.chars().any(|letter| ('一'..='龥').contains(&letter));
+fn every_caption_sentence_has_a_chinese_translation() {
+    let is_chinese = |text: &str| text.is_empty() || text.chars().any(|ch| ('一'..='龥').contains(&ch));
     for (name, judged) in samples::all() {
         let english = judged.story(En);
-        let story = judged.story(Zh);
-        assert_eq!(english.reasons.len(), story.reasons.len());
-        assert_eq!(english.facts.len(), story.facts.len());
-        let reasons = story.reasons.iter().flat_map(|(question, answer)| [question, answer]);
-        for sentence in [&story.headline, &story.summary].into_iter().chain(reasons).chain(&story.facts) {
+        let caption = judged.story(Zh);
+        assert_eq!(english.reasons.len(), caption.reasons.len());
+        assert_eq!(english.facts.len(), caption.facts.len());
+        let reasons = caption.reasons.iter().flat_map(|(question, answer)| [question, answer]);
+        for sentence in [&caption.headline, &caption.summary].into_iter().chain(reasons).chain(&caption.facts) {
             assert!(is_chinese(sentence), "{name}: {sentence}");
         }
     }
