@@ -1,4 +1,4 @@
-//! Takes the example models from stateright's package, without their command lines, for `include!`.
+//! Copies the example models from the `stateright` package, without their `main` functions, for use with `include!`.
 
 use std::error::Error;
 use std::path::Path;
@@ -10,8 +10,8 @@ fn main() -> Result<(), Box<dyn Error>> {
     let arguments = ["metadata", "--format-version", "1", "--offline", "--filter-platform", &env::var("TARGET")?];
     let metadata = String::from_utf8(Command::new(env::var("CARGO")?).args(arguments).output()?.stdout)?;
     for example in ["2pc.rs", "paxos.rs"] {
-        let is_it = |text: &&str| text.contains("stateright-") && Path::new(text).ends_with(example);
-        let source = fs::read_to_string(metadata.split('"').find(is_it).ok_or("expected stateright's examples")?)?;
+        let is_example_path = |text: &&str| text.contains("stateright-") && Path::new(text).ends_with(example);
+        let source = fs::read_to_string(metadata.split('"').find(is_example_path).ok_or("expected stateright's examples")?)?;
         let model =
             source.lines().filter(|line| !line.starts_with("//!")).take_while(|line| !line.contains("fn main("));
         fs::write(Path::new(&env::var("OUT_DIR")?).join(example), model.collect::<Vec<_>>().join("\n"))?;

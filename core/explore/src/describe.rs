@@ -4,29 +4,29 @@ use crate::Model;
 
 /// A model whose paths can be written down and drawn.
 pub trait Describe: Model {
-    /// The names of its nodes. A [`Description`] refers to them by their places.
+    /// Returns the node names, one per lane of a sequence diagram. A [`Description`] refers to nodes by their index in this list.
     fn lanes(&self) -> Vec<String>;
 
-    /// Describes one of the steps of `before`.
+    /// Describes `step`, which is enabled in the state `before`.
     fn tell(&self, before: &Self::State, step: &Self::Step) -> Description;
 
-    /// The messages that are in flight before the first step: sender, receiver and label.
+    /// Returns the sender, receiver and label of each message that is in flight before the first step.
     fn sent_at_start(&self) -> Vec<(usize, usize, String)> {
         Vec::new()
     }
 }
 
-/// One step. A message has the same label where it is sent and where it is received.
+/// A description of one step. A message has the same label when it is sent and when it is received.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Description {
-    /// The step in a file, unique among the state's steps, such as `deliver Prepare S1 S2`.
+    /// The step as written in a file, such as `deliver Prepare S1 S2`. The text is unique among a state's steps.
     pub words: String,
-    /// The node that acts.
+    /// The index of the node that acts.
     pub lane: usize,
-    /// The sender and the label of the message that it takes.
+    /// The sender and label of the message that the node receives.
     pub received: Option<(usize, String)>,
-    /// The receiver and the label of each message that it sends.
+    /// The receiver and label of each message that the node sends.
     pub sent: Vec<(usize, String)>,
-    /// What changes at the node, in English and in Chinese.
+    /// The node's change of state, in English and in Chinese.
     pub becomes: Option<(String, String)>,
 }

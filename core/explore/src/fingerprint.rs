@@ -6,7 +6,7 @@
 
 use std::hash::{Hash, Hasher};
 
-/// Hashes `value`, equally on wasm32 and x86_64.
+/// Hashes `value`, with the same result on wasm32 and x86_64.
 ///
 /// The exception is a slice of `usize` or `isize`, which `std` hands over as raw bytes.
 pub fn fingerprint(value: &impl Hash) -> u64 {
@@ -15,7 +15,7 @@ pub fn fingerprint(value: &impl Hash) -> u64 {
     hasher.finish()
 }
 
-/// Spreads numbers evenly and maps no two to one: the finalizer of SplitMix64.
+/// Applies the SplitMix64 finalizer, a bijection that distributes numbers evenly.
 #[inline]
 pub(crate) fn mix(word: u64) -> u64 {
     let word = (word ^ (word >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -25,7 +25,7 @@ pub(crate) fn mix(word: u64) -> u64 {
 
 struct FoldHasher(u64);
 
-/// The signed integers reach these methods through the defaults of `Hasher`.
+/// Defines `Hasher` methods that widen an integer to 64 bits. The default methods for signed integers call these.
 macro_rules! widened {
     ($($method:ident: $integer:ty),*) => {$(
         #[inline]
@@ -48,7 +48,7 @@ impl Hasher for FoldHasher {
     fn write(&mut self, bytes: &[u8]) {
         let (words, rest) = bytes.as_chunks();
         words.iter().for_each(|word| self.write_u64(u64::from_le_bytes(*word)));
-        // The leading 1 tells a byte 0 from no byte.
+        // The leading 1 distinguishes a zero byte from a missing byte.
         self.write_u64(rest.iter().fold(1, |word, byte| word << 8 | u64::from(*byte)));
     }
 

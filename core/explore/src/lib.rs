@@ -1,7 +1,6 @@
 //! A model checker: it visits every state of a small system, breadth first.
 //!
-//! A [`Model`] says what can happen, and [`explore`] tries all of it. [`two_phase_commit`] and [`paxos`] are two models
-//! whose numbers of states are known from other checkers.
+//! A [`Model`] defines states and transitions, and [`explore`] tries all of them. [`two_phase_commit`] and [`paxos`] are two models whose state counts are known from other checkers.
 //!
 //! ```
 //! use switchyard_explore::{Limits, explore, two_phase_commit::TwoPhaseCommit};
@@ -25,12 +24,12 @@ pub use model::{Expect, Model, PROPERTIES_MAX, Property};
 pub use report::{Finding, Limits, Progress, Report};
 pub use search::explore;
 
-/// The places of the bits that are set.
+/// Returns the indices of the set bits, lowest first.
 #[inline]
 fn set_bits(mut bits: u64) -> impl Iterator<Item = usize> {
     std::iter::from_fn(move || {
-        let at = (bits != 0).then(|| bits.trailing_zeros() as usize)?;
+        let index = (bits != 0).then(|| bits.trailing_zeros() as usize)?;
         bits &= bits - 1;
-        Some(at)
+        Some(index)
     })
 }

@@ -1,52 +1,52 @@
 //! The trait of a model: its states, steps and properties.
 
-/// The most properties that a model may have.
+/// The maximum number of properties in a model.
 pub const PROPERTIES_MAX: usize = 64;
 
-/// A system whose every step can be chosen.
+/// A transition system for the model checker to explore.
 ///
-/// Every method has to give the same answer each time: the search keeps steps instead of states, and takes them again.
+/// Every method must be deterministic: the search stores steps instead of states, and replays them.
 pub trait Model: Sync {
-    /// The whole system at one moment.
+    /// The state of the whole system.
     type State: Clone + Send + Sync;
-    /// One thing that can happen.
+    /// A transition between states.
     type Step: Clone + Send;
 
-    /// Where it begins.
+    /// Returns the initial state.
     fn start(&self) -> Self::State;
 
-    /// Adds what can happen in `state` to `steps`, in an order that depends on the state alone.
+    /// Appends the steps that are enabled in `state` to `steps`, in an order that depends only on the state.
     fn steps(&self, state: &Self::State, steps: &mut Vec<Self::Step>);
 
-    /// Where one of those steps leads; `None` where it changes nothing or leaves the model's bounds.
+    /// Returns the state after the enabled `step`, or `None` if the step changes nothing or leaves the model's bounds.
     fn next(&self, state: &Self::State, step: &Self::Step) -> Option<Self::State>;
 
-    /// Equal for states that count as one. Under symmetry these are all that differ only in the names of their nodes.
+    /// Returns a hash that is equal for equivalent states. Under symmetry reduction, states that differ only in node names are equivalent.
     fn fingerprint(&self, state: &Self::State) -> u64;
 
-    /// What is asked about it.
+    /// Returns the properties to check.
     fn properties(&self) -> Vec<Property>;
 
-    /// True when `state` meets the condition of the property at this place.
+    /// Returns whether `state` meets the condition of the property at index `property`.
     fn holds(&self, property: usize, state: &Self::State) -> bool;
 }
 
 /// A condition on states, and when it has to hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Property {
-    /// Its key, such as `election_safety`.
+    /// The property's key, such as `election_safety`.
     pub name: &'static str,
-    /// When.
+    /// The states in which the condition must hold.
     pub expect: Expect,
 }
 
-/// When a condition has to hold.
+/// The temporal quantifier of a property, which selects the states where its condition must hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Expect {
-    /// In every state that can be reached.
+    /// The condition holds in every reachable state.
     Always,
-    /// In at least one.
+    /// The condition holds in at least one reachable state.
     Sometimes,
-    /// Somewhere on every path that ends.
+    /// The condition holds somewhere on every terminating path.
     Eventually,
 }

@@ -17,23 +17,22 @@ use clients::Clients;
 use server::Server;
 use tinyvec::ArrayVec;
 
-/// How many servers there are.
+/// The number of servers.
 pub const SERVERS: u8 = 3;
-/// The fewest clients.
+/// The minimum number of clients.
 pub const CLIENTS_MIN: u8 = 1;
-/// The most clients: a server leads only one ballot.
+/// The maximum number of clients, which is limited because a server leads only one ballot.
 pub const CLIENTS_MAX: u8 = SERVERS;
 
-/// A ballot has at most one message of each of its three rounds in flight for each of two peers, and one `PutOk`. Its
-/// client has one message of a read.
+/// The maximum number of messages in flight. A ballot has at most one for each of its three rounds and two peers, and one `PutOk`. The ballot's client has one more for its read.
 const IN_FLIGHT_MAX: usize = 8 * CLIENTS_MAX as usize;
 
-/// The protocol with its settings.
+/// The Paxos model and its settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Paxos {
-    /// How many clients there are. A number outside the bounds counts as the nearest bound.
+    /// The number of clients, clamped to `CLIENTS_MIN..=CLIENTS_MAX`.
     pub clients: u8,
-    /// A broken rule: a leader proposes its client's value, whatever the promises report.
+    /// Whether to inject a bug: a leader proposes its client's value, whatever the promises report.
     pub own_value: bool,
 }
 
@@ -48,11 +47,11 @@ impl Default for Paxos {
 pub struct State {
     servers: [Server; SERVERS as usize],
     clients: Clients,
-    /// Invariant: sorted, so that the order of sending does not tell states apart.
+    /// The messages in flight. Invariant: sorted, so that the order of sending does not distinguish states.
     network: ArrayVec<[Envelope; IN_FLIGHT_MAX]>,
 }
 
-/// A message in flight; as a step, its delivery. Nodes are numbered from 0, servers first.
+/// A message in flight. Used as a step, it means the delivery of that message. Nodes are numbered from 0, servers first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Envelope {
     from: u8,
@@ -64,7 +63,7 @@ pub struct Envelope {
 enum Message {
     Put(Value),
     Prepare(Ballot),
-    /// With the last proposal that the sender has accepted.
+    /// A promise, with the last proposal that the sender has accepted.
     Promise(Ballot, Option<Proposal>),
     Accept(Proposal),
     Accepted(Ballot),
@@ -75,10 +74,10 @@ enum Message {
     GetOk(Value),
 }
 
-/// The number of the client that puts it, from 0.
+/// A register value: the zero-based index of the client that writes it.
 type Value = u8;
 
-/// Its round times [`SERVERS`], plus its leader.
+/// A ballot number: the round times [`SERVERS`], plus the leader's index.
 type Ballot = u8;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -87,15 +86,15 @@ struct Proposal {
     value: Value,
 }
 
-/// What one step sends, and to which nodes.
+/// The messages that one step sends, each with its receiver.
 type Outbox = ArrayVec<[(u8, Message); SERVERS as usize]>;
 
 impl Paxos {
-    fn size(&self) -> u8 {
+    /*>>client_count*/ fn size(&self) -> u8 {
         self.clients.clamp(CLIENTS_MIN, CLIENTS_MAX)
     }
 
-    /// `None` if the receiver ignores the message. Most are ignored, so the state is copied only after that is known.
+    /// Returns the state after delivering `envelope` and the messages sent, or `None` if the receiver ignores it. Most messages are ignored, so the state is copied only after that check.
     #[inline(always)]
     fn deliver(&self, state: &State, envelope: &Envelope) -> Option<(State, Outbox)> {
         let to = usize::from(envelope.to);

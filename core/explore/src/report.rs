@@ -2,51 +2,51 @@
 
 use crate::{Expect, Property};
 
-/// Where a search stops although there is more to visit.
+/// The limits at which a search stops even if unvisited states remain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// The most steps from the start.
+    /// The maximum number of steps from the initial state.
     pub depth: Option<u32>,
-    /// The most distinct states. The start is visited in any case.
+    /// The maximum number of distinct states. The initial state is always visited.
     pub states: u64,
-    /// How many threads work, the caller's included: 1 spawns none. At most 64 are used.
+    /// The number of threads, including the caller's, so 1 spawns none. At most 64 are used.
     pub threads: usize,
 }
 
 impl Default for Limits {
-    /// Any depth, and about 100 MB of states, on the caller's thread.
+    /// Returns limits of any depth and about 100 MB of states, using only the caller's thread.
     fn default() -> Self {
         Self { depth: None, states: 10_000_000, threads: 1 }
     }
 }
 
-/// How far a search has come.
+/// The counters of a running search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
-    /// Distinct states.
+    /// The number of distinct states.
     pub states: u64,
-    /// Steps that led to a state, new or not.
+    /// The number of steps that led to a state, new or not.
     pub transitions: u64,
-    /// Steps from the start to the farthest state.
+    /// The number of steps from the initial state to the farthest state.
     pub depth: u32,
 }
 
 /// The result of a search. It does not depend on the number of threads.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Report<S> {
-    /// Distinct states.
+    /// The number of distinct states.
     pub states: u64,
-    /// Steps that led to a state, new or not.
+    /// The number of steps that led to a state, new or not.
     pub transitions: u64,
-    /// Steps from the start to the farthest state.
+    /// The number of steps from the initial state to the farthest state.
     pub depth: u32,
-    /// True when no limit, cancellation or counterexample ended the search: no other state can be reached.
+    /// Whether all reachable states were visited: no limit, cancellation or counterexample ended the search.
     pub complete: bool,
-    /// One for each property, in the model's order.
+    /// The result for each property, in the model's order.
     pub findings: Vec<Finding<S>>,
 }
 
-/// What was found about one property.
+/// The search result for one property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding<S> {
     /// The property.
@@ -56,7 +56,7 @@ pub struct Finding<S> {
 }
 
 impl<S> Finding<S> {
-    /// Whether the property holds, given [`Report::complete`]; `None` when the search left it open.
+    /// Returns whether the property holds, given [`Report::complete`], or `None` if the search was inconclusive.
     pub fn holds(&self, complete: bool) -> Option<bool> {
         let found = self.path.is_some();
         (found || complete).then_some(found == (self.property.expect == Expect::Sometimes))

@@ -1,10 +1,8 @@
 //! Breadth-first search that keeps about ten bytes of each state, however large states are.
 //!
-//! A state leaves its fingerprint in [`Seen`], and its parent and step in the [`Tree`]. The frontier is not stored: its
-//! states are made again from the tree when their turn comes.
+//! Only a state's fingerprint is stored in [`Seen`], and its parent and step in the [`Tree`]. The frontier is not stored: its states are recomputed from the tree when they are expanded.
 //!
-//! A level is expanded in batches. Threads share a batch out and only read; then the caller's thread admits what they
-//! found in the order of parents and steps. That is the order of a search on one thread, so the report is the same.
+//! A level is expanded in batches. Threads divide a batch among themselves and only read shared data. The caller's thread then inserts their results, ordered by parent and step. A single-threaded search uses the same order, so the report is the same.
 
 mod worker;
 mod tree;
@@ -17,6 +15,10 @@ use tree::{Level, Node, Place, Tree};
 use worker::{Batch, Candidate, Expansion, Worker};
 
 const THREADS_MAX: usize = 64;
+/// The ratio of visited states to batch size, between `BATCH_MIN` and `BATCH_MAX`.
+const BATCH_DIVISOR: u64 = 128;
+const BATCH_MIN: u64 = 2048;
+const BATCH_MAX: u64 = 8192;
 
 /// Visits the states of `model` in the order of their distance from the start.
 ///
@@ -25,13 +27,13 @@ const THREADS_MAX: usize = 64;
 ///
 /// # Panics
 ///
-/// If the model has more than [`PROPERTIES_MAX`] properties, or answers one question in two ways.
+/// Panics if the model has more than [`PROPERTIES_MAX`] properties or is not deterministic.
 pub fn explore<M: Model>(model: &M, limits: &Limits, progress: &mut dyn FnMut(Progress) -> bool) -> Report<M::Step> {
     let properties = model.properties();
     assert!(properties.len() <= PROPERTIES_MAX, "a model has at most {PROPERTIES_MAX} properties");
-    let those = |expect| (0..properties.len()).filter(|at| properties[*at].expect == expect).map(|at| 1 << at).sum();
-    let open = OpenProperties { always: those(Expect::Always), sometimes: those(Expect::Sometimes) };
-    let start = Node::new(model, model.start(), those(Expect::Eventually));
+    let property_mask = |expect| (0..properties.len()).filter(|index| properties[*index].expect == expect).map(|index| 1 << index).sum();
+    let open = OpenProperties { always: property_mask(Expect::Always), sometimes: property_mask(Expect::Sometimes) };
+    let start = Node::new(model, model.start(), property_mask(Expect::Eventually));
     let mut search = Search {
         model,
         limits,
@@ -47,12 +49,12 @@ pub fn explore<M: Model>(model: &M, limits: &Limits, progress: &mut dyn FnMut(Pr
     let complete = search.run(progress).is_ok();
 
     let Progress { states, transitions, depth } = search.counts;
-    let paths = search.found.iter().map(|place| place.map(|place| search.tree.path(model, place)));
+    let paths = search.found.iter().map(|position| position.map(|position| search.tree.path(model, position)));
     let findings = properties.into_iter().zip(paths).map(|(property, path)| Finding { property, path }).collect();
     Report { states, transitions, depth, complete, findings }
 }
 
-/// The properties that one state can settle and none has settled yet, a bit for each.
+/// Bitsets of the undecided properties that a single state can prove or refute.
 #[derive(Clone, Copy)]
 struct OpenProperties {
     always: u64,
@@ -60,9 +62,10 @@ struct OpenProperties {
 }
 
 impl OpenProperties {
+    /// Returns the bitset of the undecided properties that `state` proves or refutes.
     fn settled_by<M: Model>(self, model: &M, state: &M::State) -> u64 {
-        let settles = |at: &usize| model.holds(*at, state) == (self.sometimes >> at & 1 == 1);
-        set_bits(self.always | self.sometimes).filter(settles).map(|at| 1 << at).sum()
+        let settles = |index: &usize| model.holds(*index, state) == (self.sometimes >> index & 1 == 1);
+        set_bits(self.always | self.sometimes).filter(settles).map(|index| 1 << index).sum()
     }
 }
 
@@ -75,11 +78,11 @@ struct Search<'a, M: Model> {
     open: OpenProperties,
     /// The keys of the tree's nodes.
     seen: Seen,
-    /// The fingerprints of their states, where `Eventually` properties can make several nodes of one state.
+    /// The fingerprints of the nodes' states. Present only if `Eventually` properties can give one state several nodes.
     distinct: Option<Seen>,
     tree: Tree<M>,
     counts: Progress,
-    /// For each property, the first node that settled it.
+    /// The first node that proved or refuted each property.
     found: Vec<Option<Place>>,
     refuted: bool,
 }
@@ -128,8 +131,8 @@ impl<M: Model> Search<'_, M> {
             parents = self.batch_from(parents.end);
             let batch = Batch { model: self.model, tree: &self.tree, seen: &self.seen, open: self.open };
             for Expansion { transitions, ends, candidates } in batch.expand(parents.clone(), workers) {
-                for (index, owed) in ends {
-                    self.settle(owed, Place { depth: self.tree.depth(), index });
+                for (index, unmet) in ends {
+                    self.settle(unmet, Place { depth: self.tree.depth(), index });
                 }
                 if is_last {
                     has_more |= !candidates.is_empty();
@@ -142,9 +145,9 @@ impl<M: Model> Search<'_, M> {
         if has_more { Err(Stopped) } else { Ok(()) }
     }
 
-    /// Batches grow with the search: threads meet less often, and candidates stay a small share of the memory.
+    /// Returns the parent indices of the batch that starts at `first`. Batches grow with the search, so that threads synchronise less often while candidates stay a small share of the memory.
     fn batch_from(&self, first: usize) -> Range<usize> {
-        let size = (self.counts.states / 128).clamp(2048, 8192) as usize;
+        let size = (self.counts.states / BATCH_DIVISOR).clamp(BATCH_MIN, BATCH_MAX) as usize;
         first..self.tree.width().min(first + size)
     }
 
@@ -156,24 +159,25 @@ impl<M: Model> Search<'_, M> {
             return Err(Stopped);
         }
         if self.seen.insert(key) {
-            let place = Place { depth: self.tree.depth() + 1, index: level.width() };
+            let position = Place { depth: self.tree.depth() + 1, index: level.width() };
             level.push(edge);
-            self.settle(settles, place);
+            self.settle(settles, position);
             if self.distinct.as_mut().is_none_or(|distinct| distinct.insert(fingerprint)) {
                 self.counts.states += 1;
-                self.counts.depth = u32::try_from(place.depth).unwrap_or(u32::MAX);
+                self.counts.depth = u32::try_from(position.depth).unwrap_or(u32::MAX);
             }
         }
         Ok(())
     }
 
-    fn settle(&mut self, properties: u64, place: Place) {
-        for at in set_bits(properties) {
-            if self.found[at].is_none() {
-                self.found[at] = Some(place);
-                self.refuted |= self.open.sometimes >> at & 1 == 0;
-                self.open.always &= !(1 << at);
-                self.open.sometimes &= !(1 << at);
+    /// Records the node at `position` as the example or counterexample of each undecided property in the bitset `properties`.
+    fn settle(&mut self, properties: u64, position: Place) {
+        for index in set_bits(properties) {
+            if self.found[index].is_none() {
+                self.found[index] = Some(position);
+                self.refuted |= self.open.sometimes >> index & 1 == 0;
+                self.open.always &= !(1 << index);
+                self.open.sometimes &= !(1 << index);
             }
         }
     }

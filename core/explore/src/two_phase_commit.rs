@@ -1,24 +1,22 @@
 //! Two-phase commit, after the specification `TwoPhase` in Gray and Lamport, "Consensus on Transaction Commit".
 //!
-//! Each resource manager either prepares and tells the coordinator so, or aborts by itself. The coordinator commits once
-//! it has every vote, and may abort at any time before. Managers do what it decided. A message stays in the network for
-//! good, so a lost one is one that is never taken. Nothing crashes.
+//! Each resource manager either prepares and notifies the coordinator, or aborts by itself. The coordinator commits once it has every vote, and may abort at any time before. Managers follow its decision. A message stays in the network forever, so loss is modelled as never receiving it. Nothing crashes.
 
 use crate::{Describe, Description, Expect, Model, Property};
 
-/// The fewest resource managers.
+/// The minimum number of resource managers.
 pub const MANAGERS_MIN: u8 = 1;
-/// The most resource managers. Without symmetry, each one multiplies the states by about six.
+/// The maximum number of resource managers. Without symmetry reduction, each one multiplies the state count by about six.
 pub const MANAGERS_MAX: u8 = 15;
 
-/// The protocol with its settings.
+/// The two-phase commit model and its settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TwoPhaseCommit {
-    /// How many resource managers there are. A number outside the bounds counts as the nearest bound.
+    /// The number of resource managers, clamped to `MANAGERS_MIN..=MANAGERS_MAX`.
     pub managers: u8,
-    /// States that differ only in the managers' names count as one.
+    /// Whether states that differ only in the managers' names count as one.
     pub symmetry: bool,
-    /// A broken rule: the coordinator may commit as soon as it has one vote.
+    /// Whether to inject a bug: the coordinator may commit as soon as it has one vote.
     pub hasty: bool,
 }
 
@@ -28,30 +26,30 @@ impl Default for TwoPhaseCommit {
     }
 }
 
-/// The coordinator, the managers and the network. Each number is a set of managers, a bit for each.
+/// The state of the coordinator, the managers and the network. Each integer is a bitset of managers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct State {
     /// The coordinator's decision, which is also a message to all.
     decision: Option<Decision>,
-    /// Their `Prepared` is in the network.
+    /// The managers whose `Prepared` message is in the network.
     voted: u16,
-    /// The coordinator has their `Prepared`.
+    /// The managers whose `Prepared` message the coordinator has received.
     counted: u16,
     /// Invariant: no manager is in both `committed` and `aborted`.
     committed: u16,
     aborted: u16,
 }
 
-/// How a transaction ends.
+/// The outcome of a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Decision {
-    /// It takes effect.
+    /// The transaction takes effect.
     Commit,
-    /// It does not.
+    /// The transaction has no effect.
     Abort,
 }
 
-/// One thing that can happen. Managers are numbered from 0.
+/// A transition of the model. Managers are numbered from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
     /// A manager prepares, and votes.
@@ -60,7 +58,7 @@ pub enum Step {
     Refuse(u8),
     /// The coordinator receives a manager's vote.
     Count(u8),
-    /// The coordinator decides, and tells all.
+    /// The coordinator decides and broadcasts the decision.
     Decide(Decision),
     /// A manager receives the decision.
     Learn(u8, Decision),
@@ -68,12 +66,12 @@ pub enum Step {
 
 impl TwoPhaseCommit {
     #[inline]
-    fn size(&self) -> u8 {
+    /*>>manager_count*/ fn size(&self) -> u8 {
         self.managers.clamp(MANAGERS_MIN, MANAGERS_MAX)
     }
 
     #[inline]
-    fn all(&self) -> u16 {
+    /*>>all_managers*/ fn all(&self) -> u16 {
         (1 << self.size()) - 1
     }
 }
@@ -120,12 +118,12 @@ impl Model for TwoPhaseCommit {
         Some(next)
     }
 
-    /// The state itself fits into 64 bits, so no two collide.
+    /// Packs the state into 64 bits, so fingerprints never collide.
     #[inline]
     fn fingerprint(&self, state: &State) -> u64 {
         let sets = [state.voted, state.counted, state.committed, state.aborted].map(u64::from);
         let managers = if self.symmetry {
-            // Without their names, managers are a census: how many there are of each of 12 kinds, in 4 bits each.
+            // To ignore names, count the managers in each of the 12 local states, using 4 bits per count.
             let kind = |manager: u8| sets.iter().rev().fold(0, |kind, set| kind << 1 | set >> manager & 1);
             (0..self.size()).map(|manager| 1 << (4 * kind(manager))).sum()
         } else {
@@ -163,7 +161,7 @@ impl Describe for TwoPhaseCommit {
             Step::Count(_) | Step::Decide(_) => 0,
             Step::Prepare(manager) | Step::Refuse(manager) | Step::Learn(manager, _) => usize::from(manager) + 1,
         };
-        let (words, becomes) = match *step {
+        let (text, change) = match *step {
             Step::Prepare(_) => (format!("prepare RM{lane}"), Some(("prepared", "已准备"))),
             Step::Refuse(_) => (format!("abort RM{lane}"), Some(("aborted", "已中止"))),
             Step::Count(manager) => (format!("deliver Prepared RM{} TM", manager + 1), None),
@@ -182,6 +180,6 @@ impl Describe for TwoPhaseCommit {
             Step::Decide(decision) => (1..=usize::from(self.size())).map(|to| (to, format!("{decision:?}"))).collect(),
             _ => Vec::new(),
         };
-        Description { words, lane, received, sent, becomes: becomes.map(|(en, zh)| (en.to_owned(), zh.to_owned())) }
+        Description { words: text, lane, received, sent, becomes: change.map(|(en, zh)| (en.to_owned(), zh.to_owned())) }
     }
 }

@@ -1,4 +1,4 @@
-//! A model of stateright's as one of ours. It separates what the search gains from what a leaner model gains.
+//! Adapts a `stateright` model to our `Model` trait, to separate the gain of our search from the gain of a leaner model.
 
 use stateright::Expectation;
 use std::hash::Hash;
@@ -44,7 +44,7 @@ where
             Expectation::Sometimes => Expect::Sometimes,
             Expectation::Eventually => Expect::Eventually,
         };
-        self.properties.iter().map(|it| Property { name: it.name, expect: expect(&it.expectation) }).collect()
+        self.properties.iter().map(|property| Property { name: property.name, expect: expect(&property.expectation) }).collect()
     }
 
     fn holds(&self, property: usize, state: &M::State) -> bool {

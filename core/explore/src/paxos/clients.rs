@@ -6,19 +6,19 @@ use super::{CLIENTS_MAX, Envelope, Message, Outbox, SERVERS, Value};
 
 const CLIENTS: usize = CLIENTS_MAX as usize;
 
-/// For each client a number of its operations: none, the write, or the write and the read.
+/// An operation count per client: 0 (none), 1 (the write) or 2 (the write and the read).
 type Counts = [u8; CLIENTS];
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Clients {
     answered: Counts,
-    /// For each client, `answered` at the call of its read.
+    /// The value of `answered` when each client invoked its read.
     before_read: [Counts; CLIENTS],
     read: [Option<Value>; CLIENTS],
 }
 
 impl Clients {
-    /// `None`, and no change, for a second answer to a write.
+    /// Handles a server's reply. Returns `None`, changing nothing, for a second reply to a write.
     #[inline]
     pub fn on_message(&mut self, envelope: &Envelope) -> Option<Outbox> {
         let client = usize::from(envelope.to - SERVERS);
@@ -41,20 +41,19 @@ impl Clients {
         self.can_finish([0; CLIENTS], None)
     }
 
-    /// True if an order that begins with `placed` and leaves `register` can take in the other reads that were answered.
-    /// Writes that remain fit at its end.
-    fn can_finish(&self, placed: Counts, register: Option<Value>) -> bool {
-        let can_go_on_with = |client: usize| {
-            let mut then = placed;
-            then[client] += 1;
-            let is_due = || placed.iter().zip(self.before_read[client]).all(|(placed, before)| *placed >= before);
-            match placed[client] {
-                0 => self.can_finish(then, Some(client as Value)),
-                1 => self.read[client] == register && is_due() && self.can_finish(then, register),
+    /// Returns whether a linearization that begins with the `linearized` operations and leaves the value `register` can be extended to all completed reads. Remaining writes can always go at the end.
+    fn can_finish(&self, linearized: Counts, register: Option<Value>) -> bool {
+        let can_extend_with = |client: usize| {
+            let mut extended = linearized;
+            extended[client] += 1;
+            let predecessors_done = || linearized.iter().zip(self.before_read[client]).all(|(linearized, before)| *linearized >= before);
+            match linearized[client] {
+                0 => self.can_finish(extended, Some(client as Value)),
+                1 => self.read[client] == register && predecessors_done() && self.can_finish(extended, register),
                 _ => false,
             }
         };
-        (0..CLIENTS).all(|client| self.read[client].is_none() || placed[client] == 2)
-            || (0..CLIENTS).any(can_go_on_with)
+        (0..CLIENTS).all(|client| self.read[client].is_none() || linearized[client] == 2)
+            || (0..CLIENTS).any(can_extend_with)
     }
 }

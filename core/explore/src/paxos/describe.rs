@@ -1,4 +1,4 @@
-//! Deliveries in words. Values are letters, and a ballot is its round and its leader: `2.1` is round 2 of `S1`.
+//! Text descriptions of Paxos message deliveries. Values are shown as letters, and a ballot as its round and leader: `2.1` is round 2 of `S1`.
 
 use super::{Ballot, Envelope, Message, Paxos, Proposal, SERVERS, State, Value};
 use crate::{Describe, Description, Model};
@@ -12,15 +12,15 @@ impl Describe for Paxos {
         let label = label(step.message);
         // Two nodes exchange at most one message of each kind in each direction.
         let kind = label.split(' ').next().unwrap_or_default();
-        let words = format!("deliver {kind} {} {}", name(step.from), name(step.to));
+        let text = format!("deliver {kind} {} {}", name(step.from), name(step.to));
         let lane = step.to.into();
         let received = Some((step.from.into(), label));
-        let mut telling = Description { words, lane, received, ..Description::default() };
+        let mut description = Description { words: text, lane, received, ..Description::default() };
         if let Some((after, outbox)) = self.deliver(before, step) {
-            telling.sent = outbox.iter().map(|&(to, message)| (to.into(), self::label(message))).collect();
-            telling.becomes = describe_change(before, step, &after);
+            description.sent = outbox.iter().map(|&(to, message)| (to.into(), self::label(message))).collect();
+            description.becomes = describe_change(before, step, &after);
         }
-        telling
+        description
     }
 
     fn sent_at_start(&self) -> Vec<(usize, usize, String)> {
@@ -29,19 +29,19 @@ impl Describe for Paxos {
 }
 
 fn describe_change(before: &State, step: &Envelope, after: &State) -> Option<(String, String)> {
-    let both = |english: &str, chinese: &str, what: String| (format!("{english} {what}"), format!("{chinese} {what}"));
+    let bilingual = |english: &str, chinese: &str, object: String| (format!("{english} {object}"), format!("{chinese} {object}"));
     match step.message {
-        Message::PutOk => return Some(both("wrote", "已写入", letter(step.to - SERVERS))),
-        Message::GetOk(value) => return Some(both("read", "读到", letter(value))),
+        Message::PutOk => return Some(bilingual("wrote", "已写入", letter(step.to - SERVERS))),
+        Message::GetOk(value) => return Some(bilingual("read", "读到", letter(value))),
         _ => {}
     }
     let old = before.servers[usize::from(step.to)];
     let new = after.servers[usize::from(step.to)];
     match step.message {
-        Message::Put(_) => Some(both("leads ballot", "发起提案", ballot(new.ballot))),
-        Message::Prepare(promised) => Some(both("promises", "承诺", ballot(promised))),
-        _ if new.decided != old.decided => Some(both("decides", "选定", letter(new.accepted?.value))),
-        _ if new.accepted != old.accepted => Some(both("accepts", "接受", letter(new.accepted?.value))),
+        Message::Put(_) => Some(bilingual("leads ballot", "发起提案", ballot(new.ballot))),
+        Message::Prepare(promised) => Some(bilingual("promises", "承诺", ballot(promised))),
+        _ if new.decided != old.decided => Some(bilingual("decides", "选定", letter(new.accepted?.value))),
+        _ if new.accepted != old.accepted => Some(bilingual("accepts", "接受", letter(new.accepted?.value))),
         _ => None,
     }
 }
@@ -70,6 +70,6 @@ fn ballot(ballot: Ballot) -> String {
     format!("{}.{}", ballot / SERVERS, ballot % SERVERS + 1)
 }
 
-fn letter(value: Value) -> String {
+/*>>value_name*/ fn letter(value: Value) -> String {
     char::from(b'A' + value).to_string()
 }

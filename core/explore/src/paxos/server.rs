@@ -6,20 +6,20 @@ const MAJORITY: usize = SERVERS as usize / 2 + 1;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Server {
-    /// The highest ballot that it has promised, or the one that decided.
+    /// The highest ballot that this server has promised, or the ballot of the decision.
     pub ballot: Ballot,
     pub accepted: Option<Proposal>,
     pub decided: bool,
-    /// As a leader: its client's value, and after a majority of promises the value that it proposes.
+    /// The leader's value: first its client's, and after a majority of promises the one that it proposes.
     value: Option<Value>,
-    /// For each server that has promised, what that one had accepted.
+    /// The promise received from each server, if any, with the proposal that server had accepted.
     promises: [Option<Option<Proposal>>; SERVERS as usize],
-    /// The servers that have accepted its proposal, a bit for each.
+    /// A bitset of the servers that have accepted this server's proposal.
     accepts: u8,
 }
 
 impl Server {
-    /// `None`, and no change, if it ignores the message.
+    /// Handles a message and returns the messages to send. Returns `None`, changing nothing, if the message is ignored.
     #[inline]
     pub fn on_message(&mut self, rules: &Paxos, &Envelope { from, to: me, message }: &Envelope) -> Option<Outbox> {
         let reply = |message| Outbox::from_iter([(from, message)]);
@@ -74,7 +74,7 @@ impl Server {
         self.accepted = Some(proposal);
     }
 
-    /// The answer goes to the client whose value was chosen, which may be another server's client.
+    /// Decides the accepted value and notifies the peers. The reply goes to the client whose value was chosen, which may be another server's client.
     fn decide(&mut self, me: u8) -> Outbox {
         let proposal = self.accepted.expect("a leader accepts its own proposal first");
         self.decided = true;

@@ -7,14 +7,14 @@
 use crate::fingerprint::mix;
 
 const SHARD_BITS: u32 = 6;
-/// Above every entry, since the low bits of an entry are 0.
+/// The marker of an empty slot. It exceeds every entry, since the low bits of an entry are 0.
 const EMPTY: u64 = u64::MAX;
-/// How many slots are added after the homes at a time.
+/// The number of overflow slots that are appended to a shard at a time.
 const OVERFLOW: usize = 32;
 
 pub struct Seen {
     shards: Vec<Shard>,
-    /// How many more entries fit before the shards grow.
+    /// The number of entries that can be added before the shards grow.
     spare_capacity: usize,
 }
 
@@ -29,7 +29,7 @@ impl Seen {
         self.shards[shard].find(entry).is_ok()
     }
 
-    /// True if the key is new.
+    /// Inserts `key` and returns whether it was new.
     #[inline]
     pub fn insert(&mut self, key: u64) -> bool {
         if self.spare_capacity == 0 {
@@ -41,15 +41,15 @@ impl Seen {
         is_new
     }
 
-    /// Shards grow in their order, so the blocks that they free are neighbours, and the allocator can use them again.
+    /// Grows all shards in order, so that the freed blocks are adjacent and the allocator can reuse them.
     fn grow(&mut self) {
-        let more = self.shards[0].homes / 8 + 16;
-        self.shards.iter_mut().for_each(|shard| shard.grow(more));
-        self.spare_capacity = more * self.shards.len() / 8 * 7;
+        let additional = self.shards[0].homes / 8 + 16;
+        self.shards.iter_mut().for_each(|shard| shard.grow(additional));
+        self.spare_capacity = additional * self.shards.len() / 8 * 7;
     }
 }
 
-/// Keys are spread first, since a model may number its states instead of hashing them.
+/// Splits `key` into a shard index and an entry. The key is mixed first, since a model may number its states instead of hashing them.
 #[inline]
 fn split(key: u64) -> (usize, u64) {
     let key = mix(key);
@@ -58,53 +58,53 @@ fn split(key: u64) -> (usize, u64) {
 
 #[derive(Clone, Default)]
 struct Shard {
-    /// Invariant: entries ascend, each is at or after its home, and no slot between the two is empty.
+    /// Invariant: entries ascend, each is at or after its home slot (the slot that it hashes to), and no slot between the two is empty.
     slots: Vec<u64>,
-    /// How many slots are homes. The slots after them take what overflows.
-    homes: usize,
+    /// The number of slots that entries can hash to. The slots after them hold the overflow.
+    /*>>home_slots*/ homes: usize,
 }
 
 impl Shard {
     #[inline]
-    fn home(&self, entry: u64) -> usize {
+    /*>>home_slot*/ fn home(&self, entry: u64) -> usize {
         (((entry >> 32) * self.homes as u64) >> 32) as usize
     }
 
-    /// Where the entry is, or where it belongs.
+    /// Returns `Ok` with the index of `entry`, or `Err` with the index at which to insert it.
     #[inline]
     fn find(&self, entry: u64) -> Result<usize, usize> {
-        let mut at = self.home(entry);
-        while self.slots.get(at).is_some_and(|slot| *slot < entry) {
-            at += 1;
+        let mut index = self.home(entry);
+        while self.slots.get(index).is_some_and(|slot| *slot < entry) {
+            index += 1;
         }
-        if self.slots.get(at) == Some(&entry) { Ok(at) } else { Err(at) }
+        if self.slots.get(index) == Some(&entry) { Ok(index) } else { Err(index) }
     }
 
     fn insert(&mut self, entry: u64) -> bool {
-        let Err(at) = self.find(entry) else { return false };
-        let gap = self.slots[at..].iter().position(|slot| *slot == EMPTY).map_or(self.slots.len(), |run| at + run);
+        let Err(index) = self.find(entry) else { return false };
+        let gap = self.slots[index..].iter().position(|slot| *slot == EMPTY).map_or(self.slots.len(), |offset| index + offset);
         self.ensure_slot(gap);
-        self.slots.copy_within(at..gap, at + 1);
-        self.slots[at] = entry;
+        self.slots.copy_within(index..gap, index + 1);
+        self.slots[index] = entry;
         true
     }
 
-    fn grow(&mut self, more: usize) {
-        self.homes += more;
+    fn grow(&mut self, additional: usize) {
+        self.homes += additional;
         let old = std::mem::replace(&mut self.slots, vec![EMPTY; self.homes + OVERFLOW]);
-        let mut free = 0;
+        let mut next_free = 0;
         for entry in old.into_iter().filter(|slot| *slot != EMPTY) {
-            let at = self.home(entry).max(free);
-            self.ensure_slot(at);
-            self.slots[at] = entry;
-            free = at + 1;
+            let index = self.home(entry).max(next_free);
+            self.ensure_slot(index);
+            self.slots[index] = entry;
+            next_free = index + 1;
         }
     }
 
-    /// Makes sure of a slot at `at`, which is at most one past the end. `push` would double the vector.
+    /// Ensures that a slot exists at `index`, which is at most one past the end. `push` would double the vector's capacity.
     #[inline]
-    fn ensure_slot(&mut self, at: usize) {
-        if at == self.slots.len() {
+    fn ensure_slot(&mut self, index: usize) {
+        if index == self.slots.len() {
             self.slots.reserve_exact(OVERFLOW);
             self.slots.extend([EMPTY; OVERFLOW]);
         }

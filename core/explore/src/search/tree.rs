@@ -1,32 +1,29 @@
 //! The tree of shortest paths, at about a byte for each node.
 //!
-//! A level lists its nodes in the order of their parents, so a node needs only the distance from the previous node's
-//! parent to its own, and the number of its step. A [`Walk`] makes the states of the last level again, from left to
-//! right: it holds one state of each level, and neighbours share most of their ancestors.
+//! A level lists its nodes in the order of their parents, so a node needs only the distance from the previous node's parent to its own, and the index of its step. A [`Walk`] recomputes the states of the last level from left to right. It holds one state per level, which suffices because neighbours share most of their ancestors.
 
 use crate::{Model, set_bits};
 
-/// A level of up to so many nodes is kept whole, and walks begin there. Without that, a long and narrow search would
-/// take time in the square of its depth.
-const KEPT_MAX: usize = 256;
-/// Distances between parents below this share a number with the step.
+/// The maximum width of a level whose states are cached as starting points for walks. Without the cache, a long and narrow search would take time quadratic in its depth.
+/*>>CACHED_WIDTH_MAX*/ const KEPT_MAX: usize = 256;
+/// Parent distances below this limit are packed into one integer with the step index.
 const INLINE_DISTANCES: usize = 3;
 
-/// A state, with what the path to it still owes.
+/// A state, with the `Eventually` properties that the path to it has not yet met.
 pub struct Node<M: Model> {
     pub state: M::State,
-    /// The `Eventually` properties that have held nowhere on the path, a bit for each.
-    pub owed: u64,
+    /// A bitset of the `Eventually` properties that have held nowhere on the path.
+    /*>>unmet*/ pub owed: u64,
 }
 
 impl<M: Model> Node<M> {
-    /// The node of `state` on a path that owed `owed` before it.
-    pub fn new(model: &M, state: M::State, owed: u64) -> Self {
-        let owed = set_bits(owed).filter(|at| !model.holds(*at, &state)).map(|at| 1 << at).sum();
-        Self { state, owed }
+    /// Creates the node for `state`, given the properties that were `unmet` on the path before it.
+    pub fn new(model: &M, state: M::State, unmet: u64) -> Self {
+        let unmet = set_bits(unmet).filter(|index| !model.holds(*index, &state)).map(|index| 1 << index).sum();
+        Self { state, owed: unmet }
     }
 
-    /// Two paths to one state are one node only if they owe the same: either may be the counterexample.
+    /// Returns the deduplication key. Two paths to a state share a node only if they have the same unmet properties, since either may be the counterexample.
     pub fn key(&self, fingerprint: u64) -> u64 {
         if self.owed == 0 { fingerprint } else { crate::fingerprint(&(fingerprint, self.owed)) }
     }
@@ -38,14 +35,14 @@ impl<M: Model> Clone for Node<M> {
     }
 }
 
-/// Where a node is.
+/// The position of a node in the tree.
 #[derive(Clone, Copy)]
-pub struct Place {
+/*>>Position*/ pub struct Place {
     pub depth: usize,
     pub index: usize,
 }
 
-/// How a node was reached: its parent's place in the level above, and the step's place among the parent's steps.
+/// The edge into a node: its parent's index in the level above, and the step's index among the parent's steps.
 #[derive(Clone, Copy, Default)]
 pub struct Edge {
     pub parent: usize,
@@ -55,9 +52,9 @@ pub struct Edge {
 pub struct Tree<M: Model> {
     /// `levels[d]` has the edges from depth `d` to depth `d + 1`.
     levels: Vec<Level>,
-    /// All nodes at `kept_depth`.
-    kept: Vec<Node<M>>,
-    kept_depth: usize,
+    /// All nodes at `cached_depth`.
+    /*>>cached*/ kept: Vec<Node<M>>,
+    /*>>cached_depth*/ kept_depth: usize,
 }
 
 impl<M: Model> Tree<M> {
@@ -65,12 +62,12 @@ impl<M: Model> Tree<M> {
         Self { levels: Vec::new(), kept: vec![start], kept_depth: 0 }
     }
 
-    /// The depth of the last level.
+    /// Returns the depth of the last level.
     pub fn depth(&self) -> usize {
         self.levels.len()
     }
 
-    /// The number of nodes in the last level.
+    /// Returns the number of nodes in the last level.
     pub fn width(&self) -> usize {
         self.levels.last().map_or(1, Level::width)
     }
@@ -80,7 +77,7 @@ impl<M: Model> Tree<M> {
         self.levels.push(level);
     }
 
-    pub fn keep_if_narrow(&mut self, model: &M) {
+    /*>>cache_if_narrow*/ pub fn keep_if_narrow(&mut self, model: &M) {
         if self.width() <= KEPT_MAX {
             let mut walk = Walk::new();
             self.kept = (0..self.width()).map(|index| walk.to(model, self, index).clone()).collect();
@@ -88,22 +85,22 @@ impl<M: Model> Tree<M> {
         }
     }
 
-    /// The steps from the start to a node.
+    /// Returns the steps from the initial state to the node at the given position.
     pub fn path(&self, model: &M, Place { depth, mut index }: Place) -> Vec<M::Step> {
-        let mut numbers = Vec::new();
+        let mut step_indices = Vec::new();
         for level in self.levels[..depth].iter().rev() {
             let edge = Cursor::default().seek(level, index);
-            numbers.push(edge.step);
+            step_indices.push(edge.step);
             index = edge.parent;
         }
         let mut state = model.start();
-        let take = |number: usize| {
+        let take_step = |number: usize| {
             let mut steps = Vec::new();
             model.steps(&state, &mut steps);
             state = model.next(&state, &steps[number]).expect("the step led to a state before");
             steps.swap_remove(number)
         };
-        numbers.into_iter().rev().map(take).collect()
+        step_indices.into_iter().rev().map(take_step).collect()
     }
 }
 
@@ -120,7 +117,7 @@ impl Level {
         self.width
     }
 
-    /// Parents must not descend.
+    /// Appends an edge. Parent indices must not decrease.
     pub fn push(&mut self, edge: Edge) {
         let distance = edge.parent - self.last_parent;
         self.write(edge.step * (INLINE_DISTANCES + 1) + distance.min(INLINE_DISTANCES));
@@ -144,7 +141,7 @@ impl Level {
 #[derive(Default)]
 struct Cursor {
     offset: usize,
-    /// How many edges are read; `edge` is the last of them.
+    /// The number of edges read so far; `edge` is the last of them.
     count: usize,
     edge: Edge,
 }
@@ -154,8 +151,8 @@ impl Cursor {
     fn seek(&mut self, level: &Level, index: usize) -> Edge {
         while self.count <= index {
             let number = self.read(level);
-            let near = number % (INLINE_DISTANCES + 1);
-            self.edge.parent += if near == INLINE_DISTANCES { self.read(level) } else { near };
+            let inline_distance = number % (INLINE_DISTANCES + 1);
+            self.edge.parent += if inline_distance == INLINE_DISTANCES { self.read(level) } else { inline_distance };
             self.edge.step = number / (INLINE_DISTANCES + 1);
             self.count += 1;
         }
@@ -178,9 +175,9 @@ impl Cursor {
     }
 }
 
-/// A path from the kept level to a node of the last level. It only moves to the right.
+/// A path from the cached level to a node of the last level. The path only moves to the right.
 pub struct Walk<M: Model> {
-    /// One for each level below the kept one.
+    /// One frame for each level below the cached one.
     frames: Vec<Frame<M>>,
 }
 
@@ -188,9 +185,9 @@ struct Frame<M: Model> {
     cursor: Cursor,
     /// The node at the cursor.
     node: Option<Node<M>>,
-    /// The steps of that node's parent, whose place is `steps_of`.
+    /// The steps of the node's parent, whose index is `parent_index`.
     steps: Vec<M::Step>,
-    steps_of: Option<usize>,
+    /*>>parent_index*/ steps_of: Option<usize>,
 }
 
 impl<M: Model> Walk<M> {
@@ -198,28 +195,28 @@ impl<M: Model> Walk<M> {
         Self { frames: Vec::new() }
     }
 
-    /// The node at `index` of the last level.
-    pub fn to<'a>(&'a mut self, model: &M, tree: &'a Tree<M>, mut index: usize) -> &'a Node<M> {
+    /// Moves to the node at `index` of the last level and returns it.
+    /*>>advance_to*/ pub fn to<'a>(&'a mut self, model: &M, tree: &'a Tree<M>, mut index: usize) -> &'a Node<M> {
         let levels = &tree.levels[tree.kept_depth..];
-        let unused = || Frame { cursor: Cursor::default(), node: None, steps: Vec::new(), steps_of: None };
-        self.frames.resize_with(levels.len(), unused);
+        let empty_frame = || Frame { cursor: Cursor::default(), node: None, steps: Vec::new(), steps_of: None };
+        self.frames.resize_with(levels.len(), empty_frame);
 
-        // Up to the nearest ancestor that is at hand, then down again by the steps.
+        // Climb to the nearest ancestor that is already computed, then replay the steps back down.
         let mut top = levels.len();
         while top > 0 && self.frames[top - 1].cursor.count != index + 1 {
             top -= 1;
             index = self.frames[top].cursor.seek(&levels[top], index).parent;
         }
         let (above, below) = self.frames.split_at_mut(top);
-        let mut node = above.last().and_then(|rung| rung.node.as_ref()).unwrap_or_else(|| &tree.kept[index]);
-        for rung in below {
-            let Edge { parent, step } = rung.cursor.edge;
-            if rung.steps_of.replace(parent) != Some(parent) {
-                rung.steps.clear();
-                model.steps(&node.state, &mut rung.steps);
+        let mut node = above.last().and_then(|frame| frame.node.as_ref()).unwrap_or_else(|| &tree.kept[index]);
+        for frame in below {
+            let Edge { parent, step } = frame.cursor.edge;
+            if frame.steps_of.replace(parent) != Some(parent) {
+                frame.steps.clear();
+                model.steps(&node.state, &mut frame.steps);
             }
-            let state = model.next(&node.state, &rung.steps[step]).expect("the step led to a state before");
-            node = rung.node.insert(Node::new(model, state, node.owed));
+            let state = model.next(&node.state, &frame.steps[step]).expect("the step led to a state before");
+            node = frame.node.insert(Node::new(model, state, node.owed));
         }
         node
     }

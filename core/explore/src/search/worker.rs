@@ -9,12 +9,12 @@ use std::ops::Range;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::{panic, thread};
 
-/// How many parents a thread takes at a time.
+/// The number of parents that a thread claims at a time.
 const CHUNK: usize = 128;
 /// Slots of [`Worker::recent`]: 16 kB, which the first-level cache holds.
 const RECENT_SLOTS: usize = 2048;
 
-/// What all threads read while they expand a part of the tree's last level.
+/// The shared, read-only data of the threads that expand part of the tree's last level.
 pub struct Batch<'a, M: Model> {
     pub model: &'a M,
     pub tree: &'a Tree<M>,
@@ -22,11 +22,11 @@ pub struct Batch<'a, M: Model> {
     pub open: OpenProperties,
 }
 
-/// What came of one chunk of parents.
+/// The result of expanding one chunk of parents.
 #[derive(Default)]
 pub struct Expansion {
     pub transitions: u64,
-    /// Parents at which a path ends, with the `Eventually` properties that it still owes.
+    /// The indices of parents at which a path ends, each with the bitset of its unmet `Eventually` properties.
     pub ends: Vec<(usize, u64)>,
     pub candidates: Vec<Candidate>,
 }
@@ -36,29 +36,29 @@ pub struct Candidate {
     pub key: u64,
     pub fingerprint: u64,
     pub edge: Edge,
-    /// The open properties that its state settles.
+    /// A bitset of the undecided properties that the node's state proves or refutes.
     pub settles: u64,
 }
 
 impl<M: Model> Batch<'_, M> {
-    /// The expansions of `parents`, in their order.
+    /// Expands `parents` in parallel and returns the results in parent order.
     pub fn expand(&self, parents: Range<usize>, workers: &mut [Worker<M>]) -> impl Iterator<Item = Expansion> + use<M> {
-        let taken = AtomicUsize::new(parents.start);
+        let next_parent = AtomicUsize::new(parents.start);
         let work = |worker: &mut Worker<M>| -> Vec<_> {
-            let firsts = std::iter::repeat_with(|| taken.fetch_add(CHUNK, Ordering::Relaxed));
-            let chunks = firsts.take_while(|first| *first < parents.end);
+            let chunk_starts = std::iter::repeat_with(|| next_parent.fetch_add(CHUNK, Ordering::Relaxed));
+            let chunks = chunk_starts.take_while(|first| *first < parents.end);
             chunks.map(|first| (first, worker.expand(self, first..parents.end.min(first + CHUNK)))).collect()
         };
-        let (own, others) = workers.split_first_mut().expect("the caller's thread is a worker");
+        let (local_worker, others) = workers.split_first_mut().expect("the caller's thread is a worker");
         let helpers = others.len().min(parents.len().div_ceil(CHUNK) - 1);
         let mut chunks = if helpers == 0 {
-            work(own)
+            work(local_worker)
         } else {
             thread::scope(|scope| {
-                // Where the host gives no thread, the others take its chunks.
+                // If a thread cannot be spawned, the other threads take its chunks.
                 let spawn = |worker| thread::Builder::new().spawn_scoped(scope, move || work(worker)).ok();
                 let threads: Vec<_> = others[..helpers].iter_mut().filter_map(spawn).collect();
-                let mut chunks = work(own);
+                let mut chunks = work(local_worker);
                 for thread in threads {
                     chunks.extend(thread.join().unwrap_or_else(|cause| panic::resume_unwind(cause)));
                 }
@@ -70,18 +70,17 @@ impl<M: Model> Batch<'_, M> {
     }
 }
 
-/// What one thread keeps from batch to batch.
+/// The state that one thread keeps between batches.
 pub struct Worker<M: Model> {
     walk: Walk<M>,
     steps: Vec<M::Step>,
-    /// Spread keys that this worker has met, each in the slot that its low bits name. Neighbours in a level share most
-    /// successors, so this spares look-ups and candidates. A worker's chunks ascend: it never drops a first finding.
+    /// A direct-mapped cache of the mixed keys that this worker has seen, indexed by their low bits. Neighbours in a level share most successors, so the cache saves look-ups and candidates. A worker's chunks ascend, so the first occurrence of a node is never dropped.
     recent: Vec<u64>,
 }
 
 impl<M: Model> Worker<M> {
     pub fn new() -> Self {
-        // No key belongs in a slot that holds the complement of its place.
+        // Each slot starts with the complement of its index, which cannot equal a key that maps to that slot.
         Self { walk: Walk::new(), steps: Vec::new(), recent: (0..RECENT_SLOTS as u64).map(|slot| !slot).collect() }
     }
 
@@ -98,18 +97,18 @@ impl<M: Model> Worker<M> {
             let before = expansion.transitions;
             self.steps.clear();
             model.steps(&from.state, &mut self.steps);
-            for (step, taken) in self.steps.iter().enumerate() {
-                let Some(state) = model.next(&from.state, taken) else { continue };
+            for (step_index, transition) in self.steps.iter().enumerate() {
+                let Some(state) = model.next(&from.state, transition) else { continue };
                 expansion.transitions += 1;
                 let fingerprint = model.fingerprint(&state);
                 let node = Node::new(model, state, from.owed);
                 let key = node.key(fingerprint);
-                let mark = mix(key);
-                if std::mem::replace(&mut self.recent[mark as usize % RECENT_SLOTS], mark) != mark
+                let mixed_key = mix(key);
+                if std::mem::replace(&mut self.recent[mixed_key as usize % RECENT_SLOTS], mixed_key) != mixed_key
                     && !seen.contains(key)
                 {
                     let settles = open.settled_by(model, &node.state);
-                    expansion.candidates.push(Candidate { key, fingerprint, edge: Edge { parent, step }, settles });
+                    expansion.candidates.push(Candidate { key, fingerprint, edge: Edge { parent, step: step_index }, settles });
                 }
             }
             if expansion.transitions == before && from.owed != 0 {

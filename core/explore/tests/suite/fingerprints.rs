@@ -18,18 +18,18 @@ fn a_fingerprint_is_the_one_that_wasm32_computes() {
 
 #[test]
 fn runs_of_zeros_differ_by_their_length() {
-    let prints: BTreeSet<_> = (0..40).map(|length| fingerprint(&"\0".repeat(length))).collect();
-    assert_eq!(prints.len(), 40);
+    let hashes: BTreeSet<_> = (0..40).map(|length| fingerprint(&"\0".repeat(length))).collect();
+    assert_eq!(hashes.len(), 40);
 }
 
 #[test]
 fn similar_values_collide_as_seldom_as_random_numbers() {
     let digits =
         |number: u32| [0, 2, 4, 6, 8, 10, 12, 14].map(|shift| Some(number >> shift & 3).filter(|digit| *digit > 0));
-    let prints: Vec<_> = (0..1 << 16).map(|number| fingerprint(&digits(number))).collect();
+    let hashes: Vec<_> = (0..1 << 16).map(|number| fingerprint(&digits(number))).collect();
     // 2^31 pairs in 2^24 values make 128 collisions, with a standard deviation of 11.
     for shift in [0, 20, 40] {
-        let parts: BTreeSet<_> = prints.iter().map(|print| print >> shift & 0xff_ffff).collect();
-        assert!((80..180).contains(&(prints.len() - parts.len())), "{}", prints.len() - parts.len());
+        let parts: BTreeSet<_> = hashes.iter().map(|hash| hash >> shift & 0xff_ffff).collect();
+        assert!((80..180).contains(&(hashes.len() - parts.len())), "{}", hashes.len() - parts.len());
     }
 }

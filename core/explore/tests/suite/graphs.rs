@@ -3,7 +3,7 @@
 use crate::reference::{levels, successors};
 use switchyard_explore::{Expect, Limits, Model, Progress, Property, Report, explore, fingerprint};
 
-/// A step is the node that it leads to. Each property has the nodes at which its condition holds.
+/// A directed graph as a model. A step is its target node, and each property marks the nodes at which its condition holds.
 struct Graph {
     edges: Vec<Vec<u32>>,
     properties: Vec<(Expect, Vec<bool>)>,
@@ -39,20 +39,20 @@ impl Model for Graph {
 }
 
 impl Graph {
-    fn of(edges: &[&[u32]]) -> Self {
+    /*>>from_edges*/ fn of(edges: &[&[u32]]) -> Self {
         Self { edges: edges.iter().map(|edges| edges.to_vec()).collect(), properties: Vec::new() }
     }
 
-    /// One node in `ends` has no steps; the others have three, of which some lead out of the graph.
-    fn random(seed: u32, nodes: u32, ends: u64) -> Self {
+    /// Generates a graph in which one node in `terminal_one_in` has no edges. The others have three, some of which lead out of the graph.
+    fn random(seed: u32, nodes: u32, terminal_one_in: u64) -> Self {
         let edges = |node| {
             let target = |step| (fingerprint(&(seed, node, step)) % u64::from(nodes + nodes / 16)) as u32;
-            (0..if node > 0 && fingerprint(&(seed, node)).is_multiple_of(ends) { 0 } else { 3 }).map(target).collect()
+            (0..if node > 0 && fingerprint(&(seed, node)).is_multiple_of(terminal_one_in) { 0 } else { 3 }).map(target).collect()
         };
         Self { edges: (0..nodes).map(edges).collect(), properties: Vec::new() }
     }
 
-    fn asking(mut self, expect: Expect, holds: impl Fn(u32) -> bool) -> Self {
+    /*>>with_property*/ fn asking(mut self, expect: Expect, holds: impl Fn(u32) -> bool) -> Self {
         self.properties.push((expect, (0..self.edges.len() as u32).map(holds).collect()));
         self
     }
@@ -61,7 +61,7 @@ impl Graph {
         explore(self, &limits, &mut |_| true)
     }
 
-    /// The length of the shortest path that settles a property, by its definition.
+    /// Returns the length of the shortest path that proves or refutes a property, using the reference search.
     fn shortest(&self, property: usize) -> Option<usize> {
         let expect = self.properties[property].0;
         let levels = levels(self, |node| expect != Expect::Eventually || !self.holds(property, node));
@@ -86,15 +86,15 @@ impl Graph {
     }
 }
 
-fn one_in(many: u64, salt: u32) -> impl Fn(u32) -> bool {
-    move |node| fingerprint(&(salt, node, "mark")).is_multiple_of(many)
+fn one_in(denominator: u64, salt: u32) -> impl Fn(u32) -> bool {
+    move |node| fingerprint(&(salt, node, "mark")).is_multiple_of(denominator)
 }
 
 #[test]
-fn counts_and_shortest_paths_are_those_of_the_definitions() {
+fn counts_and_shortest_paths_match_the_reference_search() {
     let mut outcomes = [[0; 2]; 3];
     for seed in 0..240 {
-        // The large graphs have levels that are too wide to be kept.
+        // The large graphs have levels that are too wide to be cached.
         let nodes = if seed % 5 == 0 { 4000 } else { 30 };
         let kind = seed as usize % 3;
         let graph = Graph::random(seed, nodes, u64::from(nodes / 2));
@@ -128,18 +128,18 @@ fn counts_and_shortest_paths_are_those_of_the_definitions() {
 
 #[test]
 fn the_report_does_not_depend_on_the_number_of_threads() {
-    let plain = || Graph::random(1, 20_000, u64::MAX).asking(Expect::Sometimes, one_in(9000, 1));
+    let base_graph = || Graph::random(1, 20_000, u64::MAX).asking(Expect::Sometimes, one_in(9000, 1));
     let graphs = [
-        plain(),
-        plain().asking(Expect::Always, |node| node != 12_345),
-        plain().asking(Expect::Eventually, one_in(3, 2)),
+        base_graph(),
+        base_graph().asking(Expect::Always, |node| node != 12_345),
+        base_graph().asking(Expect::Eventually, one_in(3, 2)),
     ];
     for graph in graphs {
         for limits in [Limits::default(), Limits { states: 7777, ..Limits::default() }] {
-            let alone = graph.explore(limits);
-            assert!(alone.states > 2000, "{}", alone.states);
+            let single_threaded = graph.explore(limits);
+            assert!(single_threaded.states > 2000, "{}", single_threaded.states);
             for threads in [0, 2, 5] {
-                assert_eq!(graph.explore(Limits { threads, ..limits }), alone);
+                assert_eq!(graph.explore(Limits { threads, ..limits }), single_threaded);
             }
         }
     }
@@ -179,14 +179,14 @@ fn a_path_that_the_depth_cuts_off_has_not_ended() {
 }
 
 #[test]
-fn cancelling_stops_at_the_counts_that_were_last_told() {
-    let mut told = Progress::default();
+fn cancelling_stops_at_the_last_reported_counts() {
+    let mut reported = Progress::default();
     let report = explore(&Graph::random(2, 20_000, u64::MAX), &Limits::default(), &mut |progress| {
-        told = progress;
+        reported = progress;
         progress.states < 5000
     });
-    assert_eq!(report.states, told.states);
-    assert_eq!(report.transitions, told.transitions);
+    assert_eq!(report.states, reported.states);
+    assert_eq!(report.transitions, reported.transitions);
     assert!(!report.complete);
     assert!((5000..12_000).contains(&report.states), "{}", report.states);
 }

@@ -1,4 +1,4 @@
-//! The explorer against a search that keeps every state, and the models against published counts.
+//! Tests the model checker against a search that stores every state, and the models against published state counts.
 
 mod reference;
 mod graphs;

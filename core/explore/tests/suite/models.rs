@@ -7,7 +7,7 @@ use switchyard_explore::paxos::Paxos;
 use switchyard_explore::two_phase_commit::{Step, TwoPhaseCommit};
 use switchyard_explore::{Describe, Limits, Model, Report, explore};
 
-fn all_of<M: Model>(model: &M) -> Report<M::Step> {
+/*>>explore_fully*/ fn all_of<M: Model>(model: &M) -> Report<M::Step> {
     explore(model, &Limits::default(), &mut |_| true)
 }
 
@@ -30,27 +30,27 @@ fn renamed(step: Step, names: &[u8]) -> Step {
     }
 }
 
-/// The first property's path in words. Checks on the way that words are unique, and that what arrives was sent.
+/// Returns the first property's counterexample as lines of text. Also checks that step texts are unique and that every received message was sent.
 fn counterexample<M: Describe<Step: Debug>>(model: &M) -> Vec<String> {
     let mut state = model.start();
     let mut in_flight = BTreeSet::from_iter(model.sent_at_start());
-    let mut story = Vec::new();
+    let mut lines = Vec::new();
     for step in all_of(model).findings.remove(0).path.expect("a counterexample") {
         let mut steps = Vec::new();
         model.steps(&state, &mut steps);
-        let words: BTreeSet<_> = steps.iter().map(|step| model.tell(&state, step).words).collect();
-        assert_eq!(words.len(), steps.len(), "{words:?}");
-        let telling = model.tell(&state, &step);
-        assert!(telling.lane < model.lanes().len());
-        if let Some((from, label)) = telling.received {
-            assert!(in_flight.remove(&(from, telling.lane, label)), "{step:?} was not sent");
+        let step_texts: BTreeSet<_> = steps.iter().map(|step| model.tell(&state, step).words).collect();
+        assert_eq!(step_texts.len(), steps.len(), "{step_texts:?}");
+        let description = model.tell(&state, &step);
+        assert!(description.lane < model.lanes().len());
+        if let Some((from, label)) = description.received {
+            assert!(in_flight.remove(&(from, description.lane, label)), "{step:?} was not sent");
         }
-        in_flight.extend(telling.sent.into_iter().map(|(to, label)| (telling.lane, to, label)));
-        story.push(telling.becomes.map_or(telling.words.clone(), |(what, _)| format!("{}: {what}", telling.words)));
+        in_flight.extend(description.sent.into_iter().map(|(to, label)| (description.lane, to, label)));
+        lines.push(description.becomes.map_or(description.words.clone(), |(change, _)| format!("{}: {change}", description.words)));
         state = model.next(&state, &step).expect("a step of a path leads somewhere");
     }
     assert!(!model.holds(0, &state));
-    story
+    lines
 }
 
 #[test]
@@ -78,13 +78,13 @@ fn no_two_states_of_paxos_share_a_fingerprint() {
     assert_eq!(all_of(&paxos).states, levels(&paxos, |_| true).concat().len() as u64);
 }
 
-/// Renames the managers in every way, and takes each step in all those copies at once: their states are one orbit.
+/// Takes each step in one copy of the state per permutation of the managers' names. The states of the copies form one orbit.
 #[test]
 fn symmetry_leaves_one_state_of_each_orbit() {
     for managers in 1..=4_u8 {
         let model = commit(managers);
         let size = u32::from(managers);
-        let names = |code: u32| (0..size).map(|place| (code / size.pow(place) % size) as u8).collect::<Vec<_>>();
+        let names = |code: u32| (0..size).map(|digit| (code / size.pow(digit) % size) as u8).collect::<Vec<_>>();
         let is_permutation = |names: &Vec<u8>| (0..managers).all(|name| names.contains(&name));
         let mut renamings: Vec<_> = (0..size.pow(size)).map(names).filter(is_permutation).collect();
         // The first copy keeps its names.
@@ -113,7 +113,7 @@ fn symmetry_leaves_one_state_of_each_orbit() {
 
 #[test]
 fn a_hasty_coordinator_commits_what_a_manager_has_aborted() {
-    let story = [
+    let lines = [
         "prepare RM1: prepared",
         "abort RM2: aborted",
         "deliver Prepared RM1 TM",
@@ -121,23 +121,23 @@ fn a_hasty_coordinator_commits_what_a_manager_has_aborted() {
         "deliver Commit TM RM1: committed",
     ];
     for symmetry in [false, true] {
-        assert_eq!(counterexample(&TwoPhaseCommit { managers: 3, symmetry, hasty: true }), story);
+        assert_eq!(counterexample(&TwoPhaseCommit { managers: 3, symmetry, hasty: true }), lines);
     }
 }
 
 #[test]
 fn a_leader_that_insists_on_its_own_value_lets_each_client_read_the_other_s() {
-    let story = counterexample(&Paxos { clients: 2, own_value: true });
+    let lines = counterexample(&Paxos { clients: 2, own_value: true });
     for line in ["deliver GetOk S2 C1: read B", "deliver GetOk S3 C2: read A"] {
-        assert!(story.iter().any(|told| told == line), "{story:#?}");
+        assert!(lines.iter().any(|actual| actual == line), "{lines:#?}");
     }
 }
 
 #[test]
 fn sizes_outside_the_bounds_count_as_the_nearest_bound() {
     assert_eq!(all_of(&commit(0)), all_of(&commit(1)));
-    let most = TwoPhaseCommit { symmetry: true, ..commit(u8::MAX) };
-    assert_eq!(most.lanes().len(), 16);
-    assert_eq!(verdicts(&all_of(&most)), vec![Some(true); 3]);
+    let largest = TwoPhaseCommit { symmetry: true, ..commit(u8::MAX) };
+    assert_eq!(largest.lanes().len(), 16);
+    assert_eq!(verdicts(&all_of(&largest)), vec![Some(true); 3]);
     assert_eq!(Paxos { clients: u8::MAX, own_value: false }.lanes(), ["S1", "S2", "S3", "C1", "C2", "C3"]);
 }

@@ -1,9 +1,9 @@
-//! Breadth-first search as the textbook has it: every state is kept, and compared in full.
+//! A textbook breadth-first search, which stores every state and compares states in full.
 
 use std::collections::BTreeSet;
 use switchyard_explore::Model;
 
-/// The states at each distance from the start, on paths that stay within `allowed`.
+/// Returns the states at each distance from the initial state, on paths that stay within `allowed`.
 pub fn levels<M: Model<State: Ord>>(model: &M, allowed: impl Fn(&M::State) -> bool) -> Vec<Vec<M::State>> {
     let mut levels = Vec::new();
     let mut seen = BTreeSet::new();

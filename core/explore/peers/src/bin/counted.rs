@@ -1,6 +1,6 @@
-//! `counted CHECKER CASE THREADS` prints the peak of bytes on the heap.
+//! `counted CHECKER CASE THREADS` prints a model checker's peak heap usage in bytes.
 //!
-//! It is a program of its own since counting slows down the checker that allocates more.
+//! Heap usage is measured in a separate program because counting slows down the checker that allocates more.
 
 use peak_alloc::PeakAlloc;
 use std::error::Error;
