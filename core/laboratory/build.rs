@@ -1,5 +1,4 @@
-//! Finds the folder for `static_text!`. A package has it within, since `cargo package` follows symbolic links. A checkout without
-//! them, as on Windows, has it only in the repository's root.
+//! Locates the `static` folder for `static_text!`. A published package contains the folder, since `cargo package` follows symbolic links. A checkout without symbolic links, as on Windows, has it only in the repository's root.
 
 fn main() {
     let folder = if std::path::Path::new("../../static/scenarios").is_dir() { "../../static" } else { "static" };

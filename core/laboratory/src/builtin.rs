@@ -6,26 +6,26 @@ use std::sync::LazyLock;
 use switchyard_diagram::{Text, text};
 use switchyard_scenario::from_text;
 
-/// What built-ins are about.
+/// The topic of a built-in experiment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Group {
     /// Stores and their consistency models.
     Consistency,
-    /// Locks, and what else is built on a store.
+    /// Locks and other coordination primitives that are built on a store.
     Coordination,
     /// Protocols with one rule broken.
     BrokenRules,
-    /// Settings that are small enough for all their orders.
+    /// Models that are small enough to explore every interleaving.
     Models,
     /// Attacks, and the defences against them.
     Threats,
 }
 
 impl Group {
-    /// All of them, in the order in which they are offered.
+    /// All groups, in display order.
     pub const ALL: [Self; 5] = [Self::Consistency, Self::Coordination, Self::BrokenRules, Self::Models, Self::Threats];
 
-    /// Its heading.
+    /// Returns the group's heading.
     pub fn title(self) -> Text {
         match self {
             Self::Consistency => text!("Consistency", "一致性"),
@@ -37,19 +37,20 @@ impl Group {
     }
 }
 
-/// An experiment, or a scenario of the scheduler to hunt in.
+/// A built-in experiment, or a scheduler scenario in which to search for failures.
 #[derive(Debug)]
 pub struct Builtin {
-    /// Its name in addresses and on the command line.
+    /// The name used in URLs and on the command line.
     pub name: &'static str,
-    /// What it is about.
+    /// The topic.
     pub group: Group,
-    /// Its file.
+    /// The contents of the YAML file.
     pub text: &'static str,
     /// Title and summary in Chinese.
     chinese: [&'static str; 2],
 }
 
+/// The English title and summary in a built-in's file.
 #[derive(Default, Deserialize)]
 struct Head {
     title: String,
@@ -57,17 +58,17 @@ struct Head {
 }
 
 impl Builtin {
-    /// Its name for readers.
+    /// Returns the display title.
     pub fn title(&self) -> Text {
         Text { en: from_text::<Head>(self.text).unwrap_or_default().title, zh: self.chinese[0].to_owned() }
     }
 
-    /// What it shows.
+    /// Returns a summary of what the experiment demonstrates.
     pub fn summary(&self) -> Text {
         Text { en: from_text::<Head>(self.text).unwrap_or_default().summary, zh: self.chinese[1].to_owned() }
     }
 
-    /// What a hunt looks for in a built-in whose harm is a lack of progress, which violates no safety property.
+    /// Returns the search condition of a built-in that demonstrates a liveness failure, which violates no safety property.
     pub(super) fn condition(&self) -> Option<Text> {
         match self.name {
             "live-partial-5" => Some(text!("time > 9s and on leader change", "9 秒之后领导者仍在更替")),
@@ -79,20 +80,20 @@ impl Builtin {
     }
 }
 
-/// Every built-in, group by group.
+/// Returns all built-ins, ordered by group.
 pub fn builtins() -> impl Iterator<Item = &'static Builtin> {
     static ALL: LazyLock<Vec<Builtin>> = LazyLock::new(|| {
-        let of_stores = store::BUILTINS.iter().map(|&(name, coordinates, text, title, summary)| {
-            let group = if coordinates { Group::Coordination } else { Group::Consistency };
+        let stores = store::BUILTINS.iter().map(|&(name, is_coordination, text, title, summary)| {
+            let group = if is_coordination { Group::Coordination } else { Group::Consistency };
             Builtin { name, group, text, chinese: [title, summary] }
         });
-        let of_threats = threat::BUILTINS.iter().map(|&(name, text, title, summary)| Builtin {
+        let threats = threat::BUILTINS.iter().map(|&(name, text, title, summary)| Builtin {
             name,
             group: Group::Threats,
             text,
             chinese: [title, summary],
         });
-        of_stores.chain(OWN).chain(of_threats).collect()
+        stores.chain(OWN).chain(threats).collect()
     });
     ALL.iter()
 }
@@ -108,7 +109,7 @@ macro_rules! table {
     };
 }
 
-const OWN: [Builtin; 15] = table! {
+/*>>PROTOCOL_BUILTINS*/ const OWN: [Builtin; 15] = table! {
     BrokenRules "raft-commit-old-term" "Raft：凭副本数提交旧任期的条目"
         "旧任期的条目即使已在多数副本上，仍可能被覆盖。领导者若只凭副本数就提交它，后来的领导者就可能缺少已提交的条目（Raft 论文图 8）。";
     BrokenRules "raft-no-consistency-check" "Raft：不核对前一个条目"

@@ -8,55 +8,55 @@ use switchyard_trace::predicate::{Names, Predicate};
 #[derive(Clone, Debug)]
 pub(super) enum Condition {
     AnyViolation,
-    /// Any violation but of this property, which the protocol does not claim.
+    /// A violation of any property except this one, which the protocol does not claim.
     AnyExcept(Guarantee),
     Violation(Guarantee),
-    Sentence(Predicate),
+    /*>>Predicate*/ Sentence(Predicate),
 }
 
-/// The default condition.
+/// Returns the text of the default condition.
 pub(super) fn any_violation() -> Text {
     text!("a property is violated", "有性质被违反")
 }
 
 impl Condition {
-    /// A property by its key, its name or its violation, or a sentence of [`switchyard_trace::predicate`], where `p99` is that of all responses.
+    /// Parses a property's key, name or violation text, or a predicate in the language of [`switchyard_trace::predicate`]. A bare `p99` means the percentile of all response times.
     pub fn parse(text: &str, names: &Names<'_>) -> Result<Self, String> {
         let text = text.trim();
-        let is = |words: Text| text.eq_ignore_ascii_case(&words.en) || text == words.zh;
-        // The second name is the released one.
-        if text.is_empty() || is(any_violation()) || is(text!("a promise is broken", "有承诺被打破")) {
+        let matches_text = |candidate: Text| text.eq_ignore_ascii_case(&candidate.en) || text == candidate.zh;
+        // The second wording is accepted for compatibility with earlier releases.
+        if text.is_empty() || matches_text(any_violation()) || matches_text(text!("a promise is broken", "有承诺被打破")) {
             return Ok(Self::AnyViolation);
         }
-        if let Some(promise) = Guarantee::all().find(|it| is(it.violation_text()) || is(it.name()) || text == it.key())
+        if let Some(guarantee) = Guarantee::all().find(|it| matches_text(it.violation_text()) || matches_text(it.name()) || text == it.key())
         {
-            return Ok(Self::Violation(promise));
+            return Ok(Self::Violation(guarantee));
         }
-        let whole =
+        let qualify =
             |word| if matches!(word, "p50" | "p95" | "p99") { format!("all.response.{word}") } else { word.into() };
-        let sentence = text.split(' ').map(whole).collect::<Vec<String>>().join(" ");
-        let read = Predicate::parse(&sentence).and_then(|read| read.check(names).map(|()| read));
-        read.map(Self::Sentence).map_err(|mistake| {
-            let known: Vec<_> =
+        let sentence = text.split(' ').map(qualify).collect::<Vec<String>>().join(" ");
+        let parsed = Predicate::parse(&sentence).and_then(|parsed| parsed.check(names).map(|()| parsed));
+        parsed.map(Self::Sentence).map_err(|error| {
+            let suggestions: Vec<_> =
                 Guarantee::all().map(Guarantee::violation_text).chain([any_violation()]).map(|it| it.en).collect();
-            format!("{mistake}{}", hint(text, &known.iter().map(String::as_str).collect::<Vec<_>>()))
+            format!("{error}{}", hint(text, &suggestions.iter().map(String::as_str).collect::<Vec<_>>()))
         })
     }
 
-    pub fn holds(&self, broken: Option<Guarantee>, sentence: impl FnOnce(&Predicate) -> bool) -> bool {
+    pub fn holds(&self, violation: Option<Guarantee>, evaluate: impl FnOnce(&Predicate) -> bool) -> bool {
         match self {
-            Self::AnyViolation => broken.is_some(),
-            Self::AnyExcept(promise) => broken.is_some_and(|broken| broken != *promise),
-            Self::Violation(promise) => broken == Some(*promise),
-            Self::Sentence(predicate) => sentence(predicate),
+            Self::AnyViolation => violation.is_some(),
+            Self::AnyExcept(guarantee) => violation.is_some_and(|violation| violation != *guarantee),
+            Self::Violation(guarantee) => violation == Some(*guarantee),
+            Self::Sentence(predicate) => evaluate(predicate),
         }
     }
 
-    /// The last line of a storyboard, for a run that ends with `broken`.
-    pub fn met_text(&self, broken: Option<Guarantee>) -> Text {
-        let Text { en, zh } = match (self, broken) {
+    /// Returns the last line of the narrative of a run that meets the condition and ends with `violation`.
+    pub fn met_text(&self, violation: Option<Guarantee>) -> Text {
+        let Text { en, zh } = match (self, violation) {
             (Self::Sentence(predicate), _) => Text::untranslated(predicate.text()),
-            (_, Some(promise)) => return promise.headline(None),
+            (_, Some(guarantee)) => return guarantee.headline(None),
             (_, None) => any_violation(),
         };
         text!("The condition holds: {en}.", "条件成立：{zh}。")

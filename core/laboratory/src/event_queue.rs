@@ -5,13 +5,19 @@ use std::collections::BTreeMap;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
 
-/// The time, the rank within that instant, and the event's number. Links to counterexamples depend on this order of ties.
-type EventKey = (Time, u8, u64);
+/// The sort key of an event. Shared links to counterexamples depend on the order in which ties are broken.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct EventKey {
+time: Time,
+/// The order among events at the same time, lowest first.
+rank: u8,
+sequence_number: u64,
+}
 
 /// The rank of messages and timers within an instant.
 pub(super) const DEFAULT_RANK: u8 = 1;
 
-/// Pending events `E`, each on a lane; `T` names a replica's timers.
+/// A queue of pending events `E`, each for one lane (the index of a node). `T` identifies a replica's timers.
 #[derive(Clone)]
 pub(super) struct EventQueue<E, T> {
     events: BTreeMap<EventKey, (usize, E)>,
@@ -28,33 +34,32 @@ impl<E, T: Copy + Ord> EventQueue<E, T> {
         self.events.len()
     }
 
-    /// A number that was not used before.
+    /// Returns a fresh sequence number.
     pub fn next_number(&mut self) -> u64 {
         self.last_number += 1;
         self.last_number
     }
 
     pub fn push(&mut self, at: Time, rank: u8, lane: usize, event: E) {
-        let due = (at, rank, self.next_number());
+        let due = EventKey { time: at, rank, sequence_number: self.next_number() };
         self.events.insert(due, (lane, event));
     }
 
     pub fn next_time(&self) -> Option<Time> {
-        self.events.first_key_value().map(|(due, _)| due.0)
+        self.events.first_key_value().map(|(due, _)| due.time)
     }
 
     pub fn pop(&mut self) -> Option<(Time, usize, E)> {
-        self.events.pop_first().map(|(due, (lane, event))| (due.0, lane, event))
+        self.events.pop_first().map(|(due, (lane, event))| (due.time, lane, event))
     }
 
-    /// Forgets a lane's timers and its events, except those that outlive a crash.
-    pub fn crash(&mut self, lane: usize, outlives: impl Fn(&E) -> bool) {
-        self.events.retain(|_, (own, event)| *own != lane || outlives(event));
-        self.timers.retain(|(own, _), _| *own != lane);
+    /// Removes a lane's timers and events, except the events for which `survives` returns true.
+    pub fn crash(&mut self, lane: usize, survives: impl Fn(&E) -> bool) {
+        self.events.retain(|_, (owner, event)| *owner != lane || survives(event));
+        self.timers.retain(|(owner, _), _| *owner != lane);
     }
 
-    /// Replaces a replica's timer by one whose delay is drawn evenly from `min..=max`. `event` makes what comes due from the timer
-    /// and its number.
+    /// Sets or replaces a replica's timer, with a delay drawn uniformly from `min..=max`. `event` builds the expiry event from the timer and its sequence number.
     pub fn set_timer(
         &mut self,
         now: Time,
@@ -65,8 +70,8 @@ impl<E, T: Copy + Ord> EventQueue<E, T> {
     ) {
         self.cancel_timer(lane, timer);
         let due =
-            (now + Duration(min.0 + rng.below(max.0.saturating_sub(min.0) + 1)), DEFAULT_RANK, self.next_number());
-        self.events.insert(due, (lane, event(timer, due.2)));
+            EventKey { time: now + Duration(min.0 + rng.below(max.0.saturating_sub(min.0) + 1)), rank: DEFAULT_RANK, sequence_number: self.next_number() };
+        self.events.insert(due, (lane, event(timer, due.sequence_number)));
         self.timers.insert((lane, timer), due);
     }
 
@@ -76,8 +81,8 @@ impl<E, T: Copy + Ord> EventQueue<E, T> {
         }
     }
 
-    /// True when the timer with this number was not set anew or cancelled after its event was taken.
+    /// Returns whether the timer with this sequence number has not been reset or cancelled since its event was popped.
     pub fn is_current(&self, lane: usize, timer: T, number: u64) -> bool {
-        self.timers.get(&(lane, timer)).is_some_and(|due| due.2 == number)
+        self.timers.get(&(lane, timer)).is_some_and(|due| due.sequence_number == number)
     }
 }

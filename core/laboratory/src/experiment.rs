@@ -1,6 +1,6 @@
-//! The laboratory's scenarios, as files and as links.
+//! Experiments (the laboratory's scenarios), as files and as shareable links.
 //!
-//! A link is `x1.` and base64url of a text packed by zlib. The text is anything that the laboratory opens.
+//! A link is `x1.` followed by the base64url encoding of zlib-compressed text. The text may be any input that the laboratory can open.
 
 use super::model::Textbook;
 use super::replicas::Step;
@@ -15,7 +15,7 @@ use switchyard_session::link::{LINK_LIMIT, pack, unpack};
 /// The keys that distinguish an experiment from a scenario of the scheduler. A file has one of them.
 pub(super) const SYSTEMS: [&str; 4] = ["store", "schedule", "model", "threat"];
 const LINK_PREFIX: &str = "x1.";
-/// The longest text that gets a link: browsers take addresses of about 2 MB.
+/// The maximum length of a text that gets a link: browsers accept URLs of about 2 MB.
 const LINK_TEXT_MAX: usize = 1_000_000;
 
 /// A scenario of the laboratory.
@@ -24,10 +24,10 @@ const LINK_TEXT_MAX: usize = 1_000_000;
 pub struct Experiment {
     /// Format version: 1.
     pub version: u32,
-    /// Its name for readers.
+    /// The display title.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub title: String,
-    /// One or two sentences for the reader.
+    /// A description in one or two sentences.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub summary: String,
     /// The random seed of a store or a threat.
@@ -36,7 +36,7 @@ pub struct Experiment {
     /// A store with its clients.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub store: Option<Store>,
-    /// A protocol's replicas under chosen steps.
+    /// A consensus protocol's replicas, driven by an explicit sequence of steps.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub schedule: Option<Schedule>,
     /// A model from a textbook.
@@ -47,7 +47,7 @@ pub struct Experiment {
     pub threat: Option<Threat>,
 }
 
-/// What an experiment is about.
+/// The system that an experiment runs.
 #[derive(Clone, Copy)]
 pub(super) enum System<'a> {
     Store(&'a Store),
@@ -60,9 +60,9 @@ impl Experiment {
     /// Reads and checks YAML or JSON, with some values replaced as in [`switchyard_scenario::Scenario::parse_with`].
     ///
     /// # Errors
-    /// The first thing that is wrong, with its place.
-    pub fn parse_with(text: &str, sets: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        read_checked(text, sets, Self::check)
+    /// Returns an error if the text is invalid, with the first problem and its location.
+    pub fn parse_with(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
+        read_checked(text, overrides, Self::check)
     }
 
     fn check(&self) -> Result<(), Problem> {
@@ -78,31 +78,31 @@ impl Experiment {
     }
 
     pub(super) fn system(&self) -> Result<System<'_>, Problem> {
-        let given = [
+        let systems = [
             self.store.as_ref().map(System::Store),
             self.schedule.as_ref().map(System::Schedule),
             self.model.as_ref().map(System::Model),
             self.threat.as_ref().map(System::Threat),
         ];
-        let mut given = given.into_iter().flatten();
-        let only = given.next().filter(|_| given.next().is_none());
+        let mut systems = systems.into_iter().flatten();
+        let only = systems.next().filter(|_| systems.next().is_none());
         only.ok_or_else(|| Problem {
             path: String::new(),
             message: format!("expected exactly one of {}", SYSTEMS.join(", ")),
         })
     }
 
-    /// As a file.
+    /// Serialises the experiment as YAML.
     pub fn to_yaml(&self) -> String {
         to_yaml(self)
     }
 
-    /// The same schedule with other steps.
+    /// Returns an experiment with this one's schedule, but with `steps` as its steps.
     pub(super) fn with_steps(&self, steps: Vec<Step>) -> Self {
         Self { schedule: self.schedule.clone().map(|schedule| Schedule { steps, ..schedule }), ..self.empty_copy() }
     }
 
-    /// The frame for another run of the same system. The summary is about this run, and stays behind.
+    /// Returns a copy with only the version and title, as a template for another run. The summary is dropped because it describes this run.
     pub(super) fn empty_copy(&self) -> Self {
         Self { version: self.version, title: self.title.clone(), ..Self::default() }
     }
@@ -112,7 +112,7 @@ pub(super) fn to_link(text: &str) -> Option<String> {
     (text.len() <= LINK_TEXT_MAX).then(|| format!("{LINK_PREFIX}{}", pack(text.as_bytes())))
 }
 
-/// The text in a link of the laboratory, or in an address that ends in one; `None` for anything else.
+/// Decodes the text in a laboratory link, or in a URL that ends in one. Returns `None` for any other input.
 pub(super) fn from_link(link: &str) -> Option<Result<String, String>> {
     let payload = link.rsplit('#').next()?.strip_prefix(LINK_PREFIX).filter(|_| !link.contains(char::is_whitespace))?;
     let text = Some(payload).filter(|payload| payload.len() <= LINK_LIMIT).and_then(|payload| unpack(payload).ok());

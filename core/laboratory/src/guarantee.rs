@@ -3,7 +3,7 @@
 use switchyard_consensus::Invariant;
 use switchyard_diagram::{Text, text};
 
-/// An invariant of the world's checker, or a property that only the laboratory checks.
+/// An invariant that the scheduler simulation checks, or a property that only the laboratory checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Guarantee {
     Log(Invariant),
@@ -11,7 +11,7 @@ pub(super) enum Guarantee {
     CommitConsistency,
     /// A read sees every write that was answered or read before it began.
     Linearizability,
-    /// That of [`switchyard_world::progress`].
+    /// Liveness, as defined in [`switchyard_world::progress`].
     Progress,
     /// A Raft replica that refuses a vote leaves its election timer running (figure 2 of the paper).
     ElectionTimer,
@@ -31,20 +31,22 @@ impl Guarantee {
     }
 
     pub fn key(self) -> &'static str {
-        self.words()[0]
+        let [key, ..] = self.words();
+key
     }
 
     pub fn name(self) -> Text {
-        Text { en: self.key().replace('_', " "), zh: self.words()[1].to_owned() }
+        let [key, chinese_name, ..] = self.words();
+Text { en: key.replace('_', " "), zh: chinese_name.to_owned() }
     }
 
-    /// The condition that it is violated.
+    /// Returns the text of the search condition that this property is violated.
     pub fn violation_text(self) -> Text {
         let [_, _, en, zh] = self.words();
         Text { en: en.to_owned(), zh: zh.to_owned() }
     }
 
-    /// The verdict on a run that violates it, at a node where that is known.
+    /// Returns the verdict for a run that violates this property, naming `node` if it is known.
     pub fn headline(self, node: Option<&str>) -> Text {
         let Text { en: name, zh: zh_name } = self.name();
         let Text { en, zh } = self.violation_text();
@@ -60,7 +62,8 @@ impl Guarantee {
         }
     }
 
-    fn words(self) -> [&'static str; 4] {
+    /// Returns the key, the Chinese name, and the violation text in English and in Chinese.
+    /*>>labels*/ fn words(self) -> [&'static str; 4] {
         let invariant = match self {
             Self::Log(invariant) => invariant,
             Self::CommitConsistency => {

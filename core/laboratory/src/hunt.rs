@@ -1,11 +1,8 @@
-//! The random search for counterexamples: which run each seed selects, in a schedule or in a scenario of the scheduler.
+//! The hunt, a random search for counterexamples. This module maps each seed to a run of a schedule or of a scheduler scenario.
 //!
-//! The first seeds take the setting as it is given, since a run in that is the best answer. Later ones vary the protocol's
-//! parameters, where the hunt is for a safety violation. A protocol with a mistake is then also tried away from the file's
-//! own system: some mistakes need a clock or other members, which only a storm has, and others an order of messages that
-//! only a walk comes upon.
+//! The first seeds keep the user's settings, since a counterexample with those is the most useful. If the target is a safety violation, later seeds vary the protocol's parameters. A protocol with an injected bug (`mistake`) is then also tried in other systems than the file's: some bugs need clocks or membership changes, which only a timed run with random faults has, and others need a message order that only a random walk finds.
 //!
-//! Without a mistake, every other later seed draws the parameters from wide ranges and holds messages back.
+//! If no bug is injected, every other later seed draws the parameters from wide ranges and delays messages.
 
 use super::builtin::builtins;
 use super::condition::Condition;
@@ -20,13 +17,15 @@ use switchyard_base::rng::Rng;
 use switchyard_consensus::{CONTROL_NODES, ControlPolicy};
 use switchyard_scenario::{Scenario, VERSION};
 
-/// So many seeds leave the parameters alone: about half a second of either kind.
+/// The number of initial seeds that leave the parameters unchanged: about half a second of walks, or of scenario runs below.
 const UNVARIED_WALKS: u64 = 3_000;
 const UNVARIED_WORLDS: u64 = 128;
-/// The number of walks that take the place of one run of a scenario.
+/// The number of random walks that replace one run of a scenario.
 const WALKS_PER_WORLD: usize = 8;
-/// The mistake whose harm is a lack of progress, and the built-in that has the script and the condition for that.
-const STALLING: (&str, &str) = ("stale_ignored", "live-stuck-candidate");
+/// The injected bug that harms only liveness.
+const LIVENESS_MISTAKE: &str = "stale_ignored";
+/// The built-in with the script and the condition that expose `LIVENESS_MISTAKE`.
+const LIVENESS_BUILTIN: &str = "live-stuck-candidate";
 
 /// The system that is searched.
 #[derive(Clone, Copy)]
@@ -38,18 +37,18 @@ pub(super) enum Target<'a> {
 pub(super) struct Hunt<'a> {
     target: Target<'a>,
     condition: Condition,
-    /// YAML whose keys are not to be varied; `None` where nothing is.
+    /// YAML whose keys name the parameters that must not be varied. `None` disables all variation.
     fixed_yaml: Option<&'a str>,
 }
 
 impl<'a> Hunt<'a> {
-    pub fn new(target: Target<'a>, condition: &str, named: Option<&'a str>) -> Result<Self, String> {
+    pub fn new(target: Target<'a>, condition: &str, fixed_yaml: Option<&'a str>) -> Result<Self, String> {
         let condition = match target {
             Target::Schedule(_, schedule) => schedule.parse_condition(condition)?,
             Target::World(scenario) => Condition::parse(condition, &scenario.names())?,
         };
         let is_about_safety = !matches!(condition, Condition::Sentence(_) | Condition::Violation(Guarantee::Progress));
-        Ok(Self { target, condition, fixed_yaml: named.filter(|_| is_about_safety) })
+        Ok(Self { target, condition, fixed_yaml: fixed_yaml.filter(|_| is_about_safety) })
     }
 
     pub fn run(
@@ -62,42 +61,42 @@ impl<'a> Hunt<'a> {
     }
 
     fn attempt(&self, seed: u64) -> Result<Option<Counterexample>, String> {
-        let (given, as_given) = match self.target {
+        let (original, unvaried_seeds) = match self.target {
             Target::Schedule(_, schedule) => (Some(&schedule.control), UNVARIED_WALKS),
-            Target::World(it) => (it.control.as_ref().filter(|_| it.is_replicated()), UNVARIED_WORLDS),
+            Target::World(scenario) => (scenario.control.as_ref().filter(|_| scenario.is_replicated()), UNVARIED_WORLDS),
         };
         let mut rng = Rng::stream(seed, "parameters");
-        match (self.target, given.filter(|_| seed >= as_given && self.fixed_yaml.is_some())) {
+        match (self.target, original.filter(|_| seed >= unvaried_seeds && self.fixed_yaml.is_some())) {
             (Target::Schedule(_, schedule), None) => Ok(self.walk(schedule, schedule.clone(), seed)),
-            (Target::World(it), None) => {
-                script::counterexample(it, None, script::random_faults(it, seed), &self.condition, seed)
+            (Target::World(scenario), None) => {
+                script::counterexample(scenario, None, script::random_faults(scenario, seed), &self.condition, seed)
             }
-            (_, Some(given)) if given.mistake().is_none() && seed % 2 == 1 => self.wide_attempt(given, seed, &mut rng),
-            (_, Some(given)) if given.mistake().is_some() && seed % 4 == 3 => {
-                self.run_control_plane(given, seed, &mut rng)
+            (_, Some(original)) if original.mistake().is_none() && seed % 2 == 1 => self.wide_attempt(original, seed, &mut rng),
+            (_, Some(original)) if original.mistake().is_some() && seed % 4 == 3 => {
+                self.run_control_plane(original, seed, &mut rng)
             }
-            (Target::World(it), Some(given)) if given.mistake().is_none() || seed.is_multiple_of(16) => {
-                // The script names the nodes.
-                let control = protocol_params::vary(given, |key| key != "nodes" && self.can_vary(key), &mut rng);
-                let varied = Scenario { control: Some(control), ..it.clone() };
+            (Target::World(scenario), Some(original)) if original.mistake().is_none() || seed.is_multiple_of(16) => {
+                // The script refers to nodes by name, so their number must not change.
+                let control = protocol_params::vary(original, |key| key != "nodes" && self.can_vary(key), &mut rng);
+                let varied = Scenario { control: Some(control), ..scenario.clone() };
                 script::counterexample(
                     &varied,
-                    Some(given),
+                    Some(original),
                     script::random_faults(&varied, seed),
                     &self.safety_condition(),
                     seed,
                 )
             }
-            (Target::World(_), Some(given)) => Ok(self.varied_walk(&Schedule::of(given.clone()), seed, &mut rng)),
+            (Target::World(_), Some(original)) => Ok(self.varied_walk(&Schedule::of(original.clone()), seed, &mut rng)),
             (Target::Schedule(_, schedule), Some(_)) => Ok(self.varied_walk(schedule, seed, &mut rng)),
         }
     }
 
-    fn wide_attempt(&self, given: &ControlPolicy, seed: u64, rng: &mut Rng) -> Result<Option<Counterexample>, String> {
+    fn wide_attempt(&self, original: &ControlPolicy, seed: u64, rng: &mut Rng) -> Result<Option<Counterexample>, String> {
         match self.target {
             Target::Schedule(_, schedule) => Ok(self.wide_walk(schedule, seed, rng)),
             Target::World(_) if seed % 4 == 1 => {
-                let schedule = Schedule::of(given.clone());
+                let schedule = Schedule::of(original.clone());
                 let found = (0..WALKS_PER_WORLD).find_map(|_| self.wide_walk(&schedule, rng.bits(), rng));
                 Ok(found.map(|found| Counterexample { seed, ..found }))
             }
@@ -105,21 +104,21 @@ impl<'a> Hunt<'a> {
                 // The scenario's own faults name its nodes, and may upset the clocks that a lease would rely on.
                 let has_faults = !scenario.script.is_empty() || scenario.faults.is_some();
                 let is_fixed = |key: &str| key == "nodes" || has_faults && LEASE_KEYS.contains(&key);
-                let control = wide_params::draw(given, |key| !is_fixed(key) && self.can_vary(key), rng);
+                let control = wide_params::draw(original, |key| !is_fixed(key) && self.can_vary(key), rng);
                 let varied = Scenario { control: Some(control), ..scenario.clone() };
                 let faults = script::faults_with_late_messages(&varied, seed);
                 // A value or a delay may conflict with the rest of the scenario, which is no error of its author.
                 if (Scenario { script: [&varied.script[..], &faults].concat(), ..varied.clone() }).check().is_err() {
                     return Ok(None);
                 }
-                script::counterexample(&varied, Some(given), faults, &self.safety_condition(), seed)
+                script::counterexample(&varied, Some(original), faults, &self.safety_condition(), seed)
             }
         }
     }
 
-    fn wide_walk(&self, given: &Schedule, seed: u64, rng: &mut Rng) -> Option<Counterexample> {
-        let control = wide_params::draw(&given.control, |key| self.can_vary(key), rng);
-        self.walk(given, self.vary_learners(given, control, rng).timed(), seed)
+    fn wide_walk(&self, original: &Schedule, seed: u64, rng: &mut Rng) -> Option<Counterexample> {
+        let control = wide_params::draw(&original.control, |key| self.can_vary(key), rng);
+        self.walk(original, self.vary_learners(original, control, rng).timed(), seed)
     }
 
     fn can_vary(&self, key: &str) -> bool {
@@ -127,14 +126,14 @@ impl<'a> Hunt<'a> {
         if matches!(self.target, Target::Schedule(_, schedule) if schedule.is_timed()) && LEASE_KEYS.contains(&key) {
             return false;
         }
-        let is_key = |named: &str, at: usize| named[at + key.len()..].trim_start_matches(['"', ' ']).starts_with(':');
+        let is_key = |fixed_yaml: &str, offset: usize| fixed_yaml[offset + key.len()..].trim_start_matches(['"', ' ']).starts_with(':');
         // A scenario has `nodes` for its workers, too.
-        let others = usize::from(key == "nodes" && matches!(self.target, Target::World(_)));
+        let unrelated_matches = usize::from(key == "nodes" && matches!(self.target, Target::World(_)));
         self.fixed_yaml
-            .is_some_and(|named| named.match_indices(key).filter(|(at, _)| is_key(named, *at)).count() <= others)
+            .is_some_and(|fixed_yaml| fixed_yaml.match_indices(key).filter(|(offset, _)| is_key(fixed_yaml, *offset)).count() <= unrelated_matches)
     }
 
-    /// Progress does rest on the parameters.
+    /// Returns the search condition without liveness, which legitimately depends on the parameters.
     fn safety_condition(&self) -> Condition {
         match &self.condition {
             Condition::AnyViolation => Condition::AnyExcept(Guarantee::Progress),
@@ -142,29 +141,29 @@ impl<'a> Hunt<'a> {
         }
     }
 
-    fn varied_walk(&self, given: &Schedule, seed: u64, rng: &mut Rng) -> Option<Counterexample> {
-        let control = protocol_params::vary(&given.control, |key| self.can_vary(key), rng);
-        self.walk(given, self.vary_learners(given, control, rng), seed)
+    fn varied_walk(&self, original: &Schedule, seed: u64, rng: &mut Rng) -> Option<Counterexample> {
+        let control = protocol_params::vary(&original.control, |key| self.can_vary(key), rng);
+        self.walk(original, self.vary_learners(original, control, rng), seed)
     }
 
-    /// Returns `given` with `control` and sometimes a learner, or unchanged if that would make too many replicas.
-    fn vary_learners(&self, given: &Schedule, control: ControlPolicy, rng: &mut Rng) -> Schedule {
-        let learns =
-            rng.below(8) == 0 && self.can_vary("learners") && control.abilities().is_some_and(|it| it.membership);
-        let varied = Schedule { control, learners: given.learners.max(learns.into()), ..given.clone() };
+    /// Returns `original` with `control` and sometimes a learner, or unchanged if that would make too many replicas.
+    fn vary_learners(&self, original: &Schedule, control: ControlPolicy, rng: &mut Rng) -> Schedule {
+        let adds_learner =
+            rng.below(8) == 0 && self.can_vary("learners") && control.abilities().is_some_and(|abilities| abilities.membership);
+        let varied = Schedule { control, learners: original.learners.max(adds_learner.into()), ..original.clone() };
         let fits = varied.control.build().nodes() + usize::from(varied.learners) <= CONTROL_NODES as usize;
-        if fits { varied } else { given.clone() }
+        if fits { varied } else { original.clone() }
     }
 
-    fn walk(&self, given: &Schedule, varied: Schedule, seed: u64) -> Option<Counterexample> {
-        let walked = varied.counterexample(given, &self.condition, seed)?;
-        let frame = match self.target {
+    fn walk(&self, original: &Schedule, varied: Schedule, seed: u64) -> Option<Counterexample> {
+        let shrunk = varied.counterexample(original, &self.condition, seed)?;
+        let template = match self.target {
             Target::Schedule(experiment, _) => experiment.empty_copy(),
             Target::World(_) => Experiment { version: VERSION, ..Experiment::default() },
         };
-        let steps_before = walked.steps_before;
-        let steps = walked.schedule.steps.len();
-        let text = Experiment { schedule: Some(walked.schedule), ..frame }.to_yaml();
+        let steps_before = shrunk.steps_before;
+        let steps = shrunk.schedule.steps.len();
+        let text = Experiment { schedule: Some(shrunk.schedule), ..template }.to_yaml();
         let link = to_link(&text).unwrap_or_default();
         Some(Counterexample {
             seed,
@@ -173,26 +172,26 @@ impl<'a> Hunt<'a> {
             text,
             link,
             on_playground: false,
-            storyboard: walked.storyboard,
+            storyboard: shrunk.storyboard,
         })
     }
 
-    /// The control plane alone, in time.
+    /// Searches one timed simulation of only the control plane, with varied parameters and random faults.
     fn run_control_plane(
         &self,
-        given: &ControlPolicy,
+        original: &ControlPolicy,
         seed: u64,
         rng: &mut Rng,
     ) -> Result<Option<Counterexample>, String> {
-        let stalls = given.mistake() == Some(STALLING.0) && matches!(self.condition, Condition::AnyViolation);
-        let control = protocol_params::vary(given, |key| self.can_vary(key) && (!stalls || key == "pre_vote"), rng);
-        let Some(builtin) = builtins().find(|builtin| stalls && builtin.name == STALLING.1) else {
+        let stalls = original.mistake() == Some(LIVENESS_MISTAKE) && matches!(self.condition, Condition::AnyViolation);
+        let control = protocol_params::vary(original, |key| self.can_vary(key) && (!stalls || key == "pre_vote"), rng);
+        let Some(builtin) = builtins().find(|builtin| stalls && builtin.name == LIVENESS_BUILTIN) else {
             let (scenario, faults) = script::control_plane_scenario(control, seed)?;
-            return script::counterexample(&scenario, Some(given), faults, &self.safety_condition(), seed);
+            return script::counterexample(&scenario, Some(original), faults, &self.safety_condition(), seed);
         };
         let scenario = Scenario::parse(builtin.text).map_err(|error| error.to_string())?;
         let scenario = Scenario { control: Some(control), ..scenario };
         let condition = Condition::parse(&builtin.condition().unwrap_or_default().en, &scenario.names())?;
-        script::counterexample(&scenario, Some(given), script::random_faults(&scenario, seed), &condition, seed)
+        script::counterexample(&scenario, Some(original), script::random_faults(&scenario, seed), &condition, seed)
     }
 }

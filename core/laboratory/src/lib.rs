@@ -10,27 +10,26 @@
 //! assert!(again.broken.is_some());
 //! ```
 //!
-//! The modules in the order of import:
+//! The modules, in dependency order:
 //!
 //! | module | what it is |
 //! | --- | --- |
 //! | `guarantee`, `condition` | safety and liveness properties; what a search looks for |
 //! | `report` | the results of searches |
 //! | `shrink` | delta debugging |
-//! | `protocol_params`, `wide_params` | other parameters for a protocol, and what a verdict says about them |
+//! | `protocol_params`, `wide_params` | other parameters for a protocol, and their description in a verdict |
 //! | [`storm`], `script` | random faults for the scheduler's world, and the searches through them |
-//! | `replicas`, `walk`, `timed_walk`, `schedule` | a protocol's replicas under chosen steps; random steps; the searches through them |
-//! | `model` | two-phase commit and Paxos as the textbooks have them |
+//! | `replicas`, `walk`, `timed_walk`, `schedule` | a protocol's replicas driven by explicit steps; random steps; the searches through them |
+//! | `model` | two-phase commit and Paxos as textbook models |
 //! | `event_queue` | the event queue and the timers of the next three |
-//! | [`store`] | a replicated store with clients, locks and recipes, in time |
-//! | [`threat`] | a scheduler under an attacker after Dolev and Yao, with defences that can be switched |
-//! | `workbench` | other people's programs as nodes, under the workloads and rules of Maelstrom |
+//! | [`store`] | a timed simulation of a replicated store with clients, locks and coordination recipes |
+//! | [`threat`] | a scheduler under a Dolev-Yao attacker, with optional defences |
+//! | `workbench` | external programs as nodes, under the workloads and rules of Maelstrom |
 //! | `experiment`, `builtin` | the laboratory's files and links, and those that come with the program |
-//! | `hunt` | which run each seed of a hunt stands for |
+//! | `hunt` | the random search for counterexamples |
 //! | `subject` | the one interface to all of them |
 //!
-//! It must not know importers.
-//! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
+//! This crate must not depend on the importers. Programs use it through the `switchyard` crate, which has an overview of all crates; used directly, it has no compatibility guarantee.
 
 mod guarantee;
 mod condition;
@@ -66,10 +65,10 @@ pub use subject::LabInput;
 pub use switchyard_diagram::{Exploration, Outcome};
 pub use switchyard_explore::{Limits, Progress};
 
-// The released name.
+// An alias kept for compatibility with earlier releases.
 pub use self::LabInput as Subject;
 
-/// Why there are no futures to sample.
+/// Returns the error for sampling continuations of a run in which `condition` never holds.
 fn never_happens_error(condition: &str) -> String {
     format!("{:?} does not happen in this run: hunt for one in which it does", switchyard_base::hint::short(condition))
 }

@@ -1,4 +1,4 @@
-//! Two-phase commit and single-decree Paxos as the textbooks have them: small enough for every order to be visited.
+//! Textbook models of two-phase commit and single-decree Paxos, small enough to explore every interleaving.
 
 use super::Exploration;
 use super::report::exploration;
@@ -15,34 +15,34 @@ const STEPS_MAX: usize = 200;
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "snake_case")]
 pub enum Textbook {
-    /// Gray and Lamport's.
+    /// Two-phase commit as specified by Gray and Lamport.
     TwoPhaseCommit {
-        /// How many resource managers there are.
+        /// The number of resource managers.
         managers: u8,
-        /// States that differ only in the managers' names count as one.
+        /// Whether states that differ only in the managers' names count as one.
         #[serde(default, skip_serializing_if = "is_default")]
         symmetry: bool,
-        /// The coordinator does not wait for every vote.
+        /// Whether the coordinator may commit without waiting for every vote.
         #[serde(default, skip_serializing_if = "is_default")]
         hasty: bool,
-        /// What happens.
+        /// The steps to replay.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         steps: Vec<String>,
     },
-    /// Three servers, and clients that each write and then read.
+    /// Paxos with three servers, and clients that each write and then read.
     Paxos {
-        /// How many clients there are.
+        /// The number of clients.
         clients: u8,
-        /// A leader proposes its own value, whatever the promises report.
+        /// Whether a leader proposes its own value, whatever the promises report.
         #[serde(default, skip_serializing_if = "is_default")]
         own_value: bool,
-        /// What happens.
+        /// The steps to replay.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         steps: Vec<String>,
     },
 }
 
-/// Does the same with the model and the steps of either.
+/// Evaluates `$work` with the concrete model and the steps of either `Textbook` variant.
 macro_rules! with_model {
     ($textbook:expr, |$model:ident, $steps:ident| $work:expr) => {
         match *$textbook {
@@ -60,17 +60,17 @@ macro_rules! with_model {
 
 impl Textbook {
     pub(super) fn check(&self) -> Result<(), Problem> {
-        let (key, size, count, most, steps) = match self {
+        let (key, count_key, count, max, steps) = match self {
             Self::TwoPhaseCommit { managers, steps, .. } => {
                 ("two_phase_commit", "managers", *managers, two_phase_commit::MANAGERS_MAX, steps)
             }
             Self::Paxos { clients, steps, .. } => ("paxos", "clients", *clients, paxos::CLIENTS_MAX, steps),
         };
-        let wrong = |path: &str, message| Err(Problem { path: format!("model.{key}.{path}"), message });
-        if !(1..=most).contains(&count) {
-            wrong(size, format!("expected 1 to {most}"))
+        let invalid = |path: &str, message| Err(Problem { path: format!("model.{key}.{path}"), message });
+        if !(1..=max).contains(&count) {
+            invalid(count_key, format!("expected 1 to {max}"))
         } else if steps.len() > STEPS_MAX {
-            wrong("steps", format!("expected at most {STEPS_MAX}"))
+            invalid("steps", format!("expected at most {STEPS_MAX}"))
         } else {
             Ok(())
         }
@@ -80,18 +80,18 @@ impl Textbook {
         with_model!(self, |model, steps| record(model, steps))
     }
 
-    /// `written` makes a file of this model with other steps.
+    /// Explores the model's states. `to_yaml` serialises a copy of the model whose steps are a path that was found.
     pub(super) fn explore(
         &self,
         limits: &Limits,
         progress: &mut dyn FnMut(Progress) -> bool,
-        written: impl Fn(Self) -> String,
+        to_yaml: impl Fn(Self) -> String,
     ) -> Exploration {
         let with_steps = |path| {
             let mut other = self.clone();
             let (Self::TwoPhaseCommit { steps, .. } | Self::Paxos { steps, .. }) = &mut other;
             *steps = path;
-            written(other)
+            to_yaml(other)
         };
         with_model!(self, |model, _steps| {
             let report = explore(model, limits, progress);
@@ -114,33 +114,33 @@ fn name(property: &str) -> Text {
 
 fn step_labels<M: Describe>(model: &M, path: &[M::Step]) -> Vec<String> {
     let mut state = model.start();
-    let word = |step| {
-        let words = model.tell(&state, step).words;
+    let take_step = |step| {
+        let label = model.tell(&state, step).words;
         state = model.next(&state, step).expect("the steps of a path can be taken");
-        words
+        label
     };
-    path.iter().map(word).collect()
+    path.iter().map(take_step).collect()
 }
 
 fn record<M: Describe>(model: &M, steps: &[String]) -> Recording {
-    let first = |(from, to, label)| Message { from, to, sent: 0, arrived: None, label };
-    let messages = model.sent_at_start().into_iter().map(first).collect();
+    let initial_message = |(from, to, label)| Message { from, to, sent: 0, arrived: None, label };
+    let messages = model.sent_at_start().into_iter().map(initial_message).collect();
     let mut recording = Recording { scale: Scale::Steps, lanes: model.lanes(), messages, ..Recording::default() };
     let mut state = model.start();
     let properties = model.properties();
-    for (at, words) in (1..).zip(steps) {
-        let mut open = Vec::new();
-        model.steps(&state, &mut open);
-        let mut told = open.iter().map(|step| (model.tell(&state, step), step));
-        let step = told.find(|(telling, _)| telling.words == *words);
-        let Some((telling, next)) = step.and_then(|(telling, step)| Some((telling, model.next(&state, step)?))) else {
-            recording.facts.push(text!("Step {at} cannot be taken: {words}.", "第 {at} 步无法执行：{words}。"));
+    for (at, label) in (1..).zip(steps) {
+        let mut enabled = Vec::new();
+        model.steps(&state, &mut enabled);
+        let mut described = enabled.iter().map(|step| (model.tell(&state, step), step));
+        let step = described.find(|(description, _)| description.words == *label);
+        let Some((description, next)) = step.and_then(|(description, step)| Some((description, model.next(&state, step)?))) else {
+            recording.facts.push(text!("Step {at} cannot be taken: {label}.", "第 {at} 步无法执行：{label}。"));
             continue;
         };
         state = next;
-        draw(&mut recording, telling, at);
+        draw(&mut recording, description, at);
         let mut always = properties.iter().enumerate().filter(|(_, property)| property.expect == Expect::Always);
-        if let Some((_, property)) = always.find(|(place, _)| !model.holds(*place, &state)) {
+        if let Some((_, property)) = always.find(|(index, _)| !model.holds(*index, &state)) {
             let Text { en, zh } = name(property.name);
             let text =
                 text!("Safety violated at step {at}: expected that {en}.", "安全性在第 {at} 步被违反：本应{zh}。");
@@ -151,14 +151,14 @@ fn record<M: Describe>(model: &M, steps: &[String]) -> Recording {
     recording
 }
 
-fn draw(recording: &mut Recording, Description { lane, received, sent, becomes, .. }: Description, at: i64) {
+fn draw(recording: &mut Recording, Description { lane, received, sent, becomes: change, .. }: Description, at: i64) {
     if let Some((from, label)) = received {
-        let mut same = recording.messages.iter_mut().filter(|it| (it.from, it.to, &it.label) == (from, lane, &label));
-        if let Some(message) = same.find(|message| message.arrived.is_none()) {
+        let mut matching = recording.messages.iter_mut().filter(|message| (message.from, message.to, &message.label) == (from, lane, &label));
+        if let Some(message) = matching.find(|message| message.arrived.is_none()) {
             message.arrived = Some(at);
         }
     }
     let message = |(to, label)| Message { from: lane, to, sent: at, arrived: None, label };
     recording.messages.extend(sent.into_iter().map(message));
-    recording.marks.extend(becomes.map(|(en, zh)| Mark { lane, at, text: Text { en, zh }, tone: Severity::Plain }));
+    recording.marks.extend(change.map(|(en, zh)| Mark { lane, at, text: Text { en, zh }, tone: Severity::Plain }));
 }

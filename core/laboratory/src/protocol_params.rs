@@ -1,7 +1,6 @@
-//! A protocol's parameters in a hunt: which are varied, and what a verdict has to say about them.
+//! Varies a protocol's parameters during a random search, and describes them in the verdict.
 //!
-//! Pre-votes, stickiness and large batches make the orders rare in which mistakes show. Safety must not rest on any of them,
-//! so a hunt is free to change them.
+//! Pre-votes, leader stickiness and large batches make the interleavings that expose bugs rare. Safety must not depend on any of them, so a search may change them.
 
 use super::guarantee::Guarantee;
 use switchyard_base::clock::Duration;
@@ -10,7 +9,7 @@ use switchyard_base::rng::Rng;
 use switchyard_consensus::{ControlPolicy, Datum, Details, ReplicaView, Role, Term, profile, term_noun};
 use switchyard_diagram::{Text, text};
 
-/// A parameter, another value, and in how many of 8 runs it is set. Of two lines for one parameter, the later counts.
+/// The variations: a parameter, an alternative value, and its probability in eighths. If two entries for one parameter are drawn, the later wins.
 const VARIED: [(&str, Value, u64); 13] = [
     ("nodes", Value::Integer(4), 2),
     ("nodes", Value::Integer(5), 2),
@@ -27,36 +26,36 @@ const VARIED: [(&str, Value, u64); 13] = [
     ("drift", Value::Real(0.25), 7),
 ];
 
-/// `given` with other values for some of the parameters that are free.
-pub(super) fn vary(given: &ControlPolicy, is_free: impl Fn(&str) -> bool, rng: &mut Rng) -> ControlPolicy {
-    let mut control = given.clone();
+/// Returns `original` with alternative values for some of the parameters that `can_vary` allows.
+pub(super) fn vary(original: &ControlPolicy, can_vary: impl Fn(&str) -> bool, rng: &mut Rng) -> ControlPolicy {
+    let mut control = original.clone();
     for (key, value, eighths) in VARIED {
-        if rng.below(8) < eighths && given.entry().params.iter().any(|param| param.key == key) && is_free(key) {
+        if rng.below(8) < eighths && original.entry().params.iter().any(|param| param.key == key) && can_vary(key) {
             control = control.with(key, value);
         }
     }
-    if control.build().check().is_ok() { control } else { given.clone() }
+    if control.build().check().is_ok() { control } else { original.clone() }
 }
 
-/// `found` with every parameter as in `given` whose other value `holds` does without.
+/// Resets each parameter of `found` to its value in `original`, unless `holds` would become false.
 pub(super) fn revert_unneeded(
-    given: &ControlPolicy,
+    original: &ControlPolicy,
     mut found: ControlPolicy,
     holds: &mut dyn FnMut(&ControlPolicy) -> bool,
 ) -> ControlPolicy {
-    for (param, value) in given.params() {
-        let back = found.clone().with(param.key, value.clone());
-        if back != found && back.build().check().is_ok() && holds(&back) {
-            found = back;
+    for (param, value) in original.params() {
+        let reverted = found.clone().with(param.key, value.clone());
+        if reverted != found && reverted.build().check().is_ok() && holds(&reverted) {
+            found = reverted;
         }
     }
     found
 }
 
-/// True for a protocol that answers reads at once, and so does not guarantee that they are fresh.
+/// Returns whether the protocol answers reads immediately from local state, and so does not guarantee that they are fresh.
 pub(super) fn reads_locally(control: &ControlPolicy) -> bool {
     control.params().any(|(param, value)| match (param.kind, value) {
-        (ParamKind::Choice { options, .. }, Value::Choice(place)) => param.key == "reads" && options[*place] == "local",
+        (ParamKind::Choice { options, .. }, Value::Choice(index)) => param.key == "reads" && options[*index] == "local",
         _ => false,
     })
 }
@@ -75,42 +74,42 @@ pub(super) fn excess_drift_text() -> Text {
     )
 }
 
-/// Why a protocol does not keep `broken`, as far as its parameters say.
-pub(super) fn violation_causes(control: &ControlPolicy, broken: Option<Guarantee>) -> Vec<Text> {
+/// Returns the explanations for `violation` that follow from the protocol's parameters.
+pub(super) fn violation_causes(control: &ControlPolicy, violation: Option<Guarantee>) -> Vec<Text> {
     let rules = profile(control.key()).map_or(&[][..], |profile| profile.mistakes);
     let rule = rules.iter().find(|rule| Some(rule.key) == control.mistake()).map(|rule| {
         let key = rule.key;
         let question = rule.question;
         text!("The rule that is broken on purpose: {key} ({question})", "被故意打破的规则：{key}。")
     });
-    let is_allowed = broken == Some(Guarantee::Linearizability) && reads_locally(control);
+    let is_allowed = violation == Some(Guarantee::Linearizability) && reads_locally(control);
     rule.into_iter().chain(is_allowed.then(local_reads_text)).collect()
 }
 
-/// A sentence with the parameters in which `found` differs from `given`, and with `more`.
+/// Returns a sentence that lists `extra_changes` and the parameters in which `found` differs from `original`, if there are any.
 pub(super) fn describe_changes(
-    given: &ControlPolicy,
+    original: &ControlPolicy,
     found: &ControlPolicy,
-    more: impl IntoIterator<Item = String>,
+    extra_changes: impl IntoIterator<Item = String>,
 ) -> Option<Text> {
-    let values = given.entry().params.iter().zip(given.values().0.iter().zip(&found.values().0));
-    let changed = values.filter(|(_, (given, found))| given != found).map(|(param, (_, value))| {
+    let values = original.entry().params.iter().zip(original.values().0.iter().zip(&found.values().0));
+    let changed = values.filter(|(_, (original, found))| original != found).map(|(param, (_, value))| {
         if let (ParamKind::Choice { options, .. }, Value::Choice(index)) = (param.kind, value) {
             return format!("{}: {}", param.key, options[*index]);
         }
         format!("{}: {}", param.key, serde_json::to_string(value).unwrap_or_default().trim_matches('"'))
     });
-    let all = changed.chain(more).collect::<Vec<_>>().join(", ");
-    (!all.is_empty()).then(|| text!("The hunt has set {all}.", "搜索改动了参数：{all}。"))
+    let changes = changed.chain(extra_changes).collect::<Vec<_>>().join(", ");
+    (!changes.is_empty()).then(|| text!("The hunt has set {changes}.", "搜索改动了参数：{changes}。"))
 }
 
-/// Sentences in a row.
+/// Joins sentences into one text.
 pub(super) fn join_sentences(sentences: impl IntoIterator<Item = Text>) -> Text {
     let (en, zh): (Vec<_>, Vec<_>) = sentences.into_iter().map(|Text { en, zh }| (en, zh)).unzip();
     Text { en: en.join(" "), zh: zh.concat() }
 }
 
-/// A replica's role, term, log and commit index. Paxos logs only chosen values, so its acceptor's ballots are added.
+/// Describes a replica's role, term, log and commit index. Paxos logs only chosen values, so its acceptor's ballots are added.
 pub(super) fn describe_replica(
     control: &ControlPolicy,
     name: &str,
@@ -138,11 +137,11 @@ pub(super) fn describe_replica(
     )
 }
 
-/// A term under its protocol's name for it, such as `ballot 1.3`.
+/// Describes a term using the protocol's own word for it, such as `ballot 1.3`.
 pub(super) fn describe_term(control: &ControlPolicy, term: Term) -> Text {
     let en = term_noun(control);
-    let words = [("ballot", "提案号"), ("lock", "锁编号"), ("view", "视图"), ("epoch", "纪元")];
-    let zh = words.iter().find(|(known, _)| *known == en).map_or("任期", |(_, zh)| zh);
+    let translations = [("ballot", "提案号"), ("lock", "锁编号"), ("view", "视图"), ("epoch", "纪元")];
+    let zh = translations.iter().find(|(english, _)| *english == en).map_or("任期", |(_, zh)| zh);
     let number = control.numbering().label(term);
     text!("{en} {number}", "{zh} {number}")
 }

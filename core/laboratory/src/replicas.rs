@@ -1,8 +1,6 @@
-//! The replicas of a protocol with one register on their log, and no clock: what happens next is chosen.
+//! An untimed model of a protocol's replicas, which replicate one register through their log. The caller chooses each step.
 //!
-//! Disks are durable at once. Any timer may be due at any moment, with one exception: a lease is safe only because it ends
-//! before others stop waiting, so all leases end before a step that stands for waiting. With a bound on clock drift,
-//! `lease_clock` ends only the leases that must be over.
+//! Disk writes are durable immediately. Any timer may fire at any time, with one exception: a lease is safe only because it expires before other replicas time out, so all leases expire before a step that represents waiting. If clock drift is bounded, `lease_clock` ends only the leases that must have expired.
 
 mod step;
 mod lease_clock;
@@ -33,9 +31,9 @@ use switchyard_consensus::{
 use switchyard_trace::check::LogChecker;
 use switchyard_trace::predicate::{EventCategories, EventCategory};
 
-/// The most messages on their way; later ones are lost.
+/// The maximum number of messages in flight. Further messages are lost.
 const NETWORK_MAX: usize = 250;
-/// The most messages of one `talk`: some protocols never fall silent.
+/// The maximum number of deliveries in one `talk` step, since some protocols never stop sending.
 const TALK_MAX: usize = 200;
 
 #[derive(Clone, Debug)]
@@ -43,7 +41,7 @@ struct Envelope {
     from: ReplicaId,
     to: ReplicaId,
     message: Arc<AnyMessage<u8, Register>>,
-    /// Its place among all messages of the run. It is no part of the state.
+    /// The message's index among all messages of the run. The state's hash excludes it.
     serial: usize,
 }
 
@@ -53,14 +51,14 @@ impl Hash for Envelope {
     }
 }
 
-/// The whole system at one moment.
+/// The state of all replicas and of the network.
 #[derive(Clone, Debug)]
 pub(super) struct Replicas {
     params: AnyParams,
     mistake: Option<&'static str>,
     membership: Membership,
     nodes: Vec<Arc<Node>>,
-    /// By sender and receiver, and then in the order of sending.
+    /// The messages in flight, sorted by sender, receiver and order of sending.
     network: Vec<Envelope>,
     sent_count: usize,
     /// The model of time, if the schedule bounds the drift of clocks.
@@ -68,14 +66,14 @@ pub(super) struct Replicas {
     checker: LogChecker,
     /// The last entry that any replica but a follower has committed.
     decided_index: Index,
-    /// The place of the latest write that a client has heard of.
+    /// The log index of the latest write that a client has observed.
     read_floor: Index,
-    /// How many steps of each kind were taken.
+    /// The number of steps taken of each kind, indexed by `Step::verb_index`.
     pub step_counts: [u8; Step::VERB_COUNT],
     pub violation: Option<(Guarantee, ReplicaId)>,
-    /// What the last step did.
+    /// The categories of the events that the last step caused.
     pub last_events: EventCategories,
-    /// Kept only for a picture.
+    /// The event log, kept only when the run is recorded.
     events: Option<Vec<Event>>,
 }
 
@@ -120,43 +118,43 @@ impl Replicas {
         self.read_floor > Index::ZERO
     }
 
-    /// Adds every step that can be taken, but for those that stand for several: `exchange`, `drop` and `talk`.
+    /// Appends every enabled step except the compound ones: `exchange`, `drop` and `talk`.
     pub fn enabled_steps(&self, steps: &mut Vec<Step>) {
         if self.violation.is_some() {
             return;
         }
         self.node_steps(steps);
-        for (_, pick) in self.deliverable() {
-            steps.extend((!self.is_ordered()).then(|| Step::Duplicate(pick.clone())));
-            steps.push(Step::Deliver(pick));
+        for (_, message_ref) in self.deliverable() {
+            steps.extend((!self.is_ordered()).then(|| Step::Duplicate(message_ref.clone())));
+            steps.push(Step::Deliver(message_ref));
         }
     }
 
-    /// Adds the possible steps that move no message.
+    /// Appends the enabled steps that act on a node rather than on a message.
     pub fn node_steps(&self, steps: &mut Vec<Step>) {
         for (id, node) in self.replica_set().iter().zip(&self.nodes) {
-            let leads = node.replica.status().role == Role::Leader;
-            steps.push(if leads { Step::Write(id) } else { Step::Campaign(id) });
+            let is_leader = node.replica.status().role == Role::Leader;
+            steps.push(if is_leader { Step::Write(id) } else { Step::Campaign(id) });
             steps.extend([Step::Read(id), Step::Restart(id)]);
             steps.extend(node.timers(Alarm::Election).next().map(|_| Step::Timeout(id)));
             steps.extend(node.timers(Alarm::Heartbeat).next().map(|_| Step::Heartbeat(id)));
-            steps.extend((0..).zip(node.timers(Alarm::Other)).map(|(place, _)| Step::Timer(id, place)));
+            steps.extend((0..).zip(node.timers(Alarm::Other)).map(|(index, _)| Step::Timer(id, index)));
         }
     }
 
-    /// The messages that can arrive next, each with its serial number.
+    /// Returns the messages that can arrive next, each with its serial number.
     pub fn deliverable(&self) -> impl Iterator<Item = (usize, MessageRef)> {
-        let links = self.network.chunk_by(|one, other| (one.from, one.to) == (other.from, other.to));
+        let links = self.network.chunk_by(|left, right| (left.from, left.to) == (right.from, right.to));
         links.flat_map(|link| {
-            let open = if self.is_ordered() { &link[..1] } else { link };
-            open.iter().enumerate().map(|(place, Envelope { from, to, message, serial })| {
-                let ordinal = link[..place].iter().filter(|it| it.message.name() == message.name()).count() as u8;
+            let eligible = if self.is_ordered() { &link[..1] } else { link };
+            eligible.iter().enumerate().map(|(index, Envelope { from, to, message, serial })| {
+                let ordinal = link[..index].iter().filter(|envelope| envelope.message.name() == message.name()).count() as u8;
                 (*serial, MessageRef { kind: message.name().name().into(), from: *from, to: *to, ordinal })
             })
         })
     }
 
-    /// False, with nothing changed, for a step that cannot be taken.
+    /// Applies `step`. Returns false, leaving the replicas unchanged, if the step is not enabled.
     pub fn take_step(&mut self, step: &Step) -> bool {
         self.last_events = EventCategories::default();
         let taken = self.violation.is_none() && self.try_to_take(step).is_some();
@@ -180,7 +178,7 @@ impl Replicas {
             }
             Step::Timeout(id) => self.fire_nth(*id, Alarm::Election, 0)?,
             Step::Heartbeat(id) => self.fire_nth(*id, Alarm::Heartbeat, 0)?,
-            Step::Timer(id, place) => self.fire_nth(*id, Alarm::Other, *place)?,
+            Step::Timer(id, index) => self.fire_nth(*id, Alarm::Other, *index)?,
             Step::Write(id) => {
                 node(id).filter(|node| node.replica.status().role == Role::Leader)?;
                 let proposal = Proposal { id: RequestId(0), stamp: Stamp::default(), command: number? };
@@ -204,22 +202,22 @@ impl Replicas {
                 self.last_events = EventCategory::Crash.into();
                 self.start(*id);
             }
-            Step::Deliver(pick) => self.deliver(self.index_of(pick)?),
-            Step::Exchange(pick) => {
+            Step::Deliver(message_ref) => self.deliver(self.index_of(message_ref)?),
+            Step::Exchange(message_ref) => {
                 let sent = self.sent_count;
-                self.deliver(self.index_of(pick)?);
-                // On a connection, what is ahead of the answer arrives with it.
-                let answers = if self.is_ordered() { 0..self.sent_count } else { sent..self.sent_count };
-                self.deliver_all(|it| (it.from, it.to) == (pick.to, pick.from) && answers.contains(&it.serial));
+                self.deliver(self.index_of(message_ref)?);
+                // On an ordered link, the messages ahead of the reply arrive with it.
+                let reply_serials = if self.is_ordered() { 0..self.sent_count } else { sent..self.sent_count };
+                self.deliver_all(|envelope| (envelope.from, envelope.to) == (message_ref.to, message_ref.from) && reply_serials.contains(&envelope.serial));
             }
-            Step::Duplicate(pick) => {
-                let place = self.index_of(pick).filter(|_| !self.is_ordered())?;
-                self.send(pick.from, pick.to, Arc::clone(&self.network[place].message));
+            Step::Duplicate(message_ref) => {
+                let index = self.index_of(message_ref).filter(|_| !self.is_ordered())?;
+                self.send(message_ref.from, message_ref.to, Arc::clone(&self.network[index].message));
             }
             Step::Drop(from, to) => {
-                let is_on_it = |envelope: &Envelope| (envelope.from, envelope.to) == (*from, *to);
-                self.network.iter().position(is_on_it).filter(|_| !self.is_ordered())?;
-                self.network.retain(|envelope| !is_on_it(envelope));
+                let is_on_link = |envelope: &Envelope| (envelope.from, envelope.to) == (*from, *to);
+                self.network.iter().position(is_on_link).filter(|_| !self.is_ordered())?;
+                self.network.retain(|envelope| !is_on_link(envelope));
             }
             Step::Talk(nodes) => {
                 let is_between = |envelope: &Envelope| nodes.contains(envelope.from) && nodes.contains(envelope.to);
@@ -234,23 +232,23 @@ impl Replicas {
         self.params.abilities().ordered_links
     }
 
-    fn index_of(&self, pick: &MessageRef) -> Option<usize> {
-        let link = self.network.iter().enumerate().filter(|(_, it)| (it.from, it.to) == (pick.from, pick.to));
-        let open = link.take(if self.is_ordered() { 1 } else { NETWORK_MAX });
-        open.filter(|(_, it)| it.message.name().name() == pick.kind).nth(pick.ordinal.into()).map(|(place, _)| place)
+    fn index_of(&self, message_ref: &MessageRef) -> Option<usize> {
+        let link = self.network.iter().enumerate().filter(|(_, envelope)| (envelope.from, envelope.to) == (message_ref.from, message_ref.to));
+        let eligible = link.take(if self.is_ordered() { 1 } else { NETWORK_MAX });
+        eligible.filter(|(_, envelope)| envelope.message.name().name() == message_ref.kind).nth(message_ref.ordinal.into()).map(|(index, _)| index)
     }
 
     fn send(&mut self, from: ReplicaId, to: ReplicaId, message: Arc<AnyMessage<u8, Register>>) {
         if self.network.len() < NETWORK_MAX {
             self.record_event(Event::Sent(from, to, Arc::clone(&message)));
-            let place = self.network.partition_point(|envelope| (envelope.from, envelope.to) <= (from, to));
-            self.network.insert(place, Envelope { from, to, message, serial: self.sent_count });
+            let index = self.network.partition_point(|envelope| (envelope.from, envelope.to) <= (from, to));
+            self.network.insert(index, Envelope { from, to, message, serial: self.sent_count });
             self.sent_count += 1;
         }
     }
 
-    fn deliver(&mut self, place: usize) {
-        let Envelope { from, to, message, serial } = self.network.remove(place);
+    fn deliver(&mut self, index: usize) {
+        let Envelope { from, to, message, serial } = self.network.remove(index);
         self.record_event(Event::Arrived(serial));
         let checked = self.lease_clock.is_some().then(|| Arc::clone(&message));
         let reaction =
@@ -264,14 +262,14 @@ impl Replicas {
         for _ in 0..TALK_MAX {
             let due = self.network.iter().enumerate().filter(|(_, envelope)| is_due(envelope));
             match due.min_by_key(|(_, envelope)| envelope.serial) {
-                Some((place, _)) if self.violation.is_none() => self.deliver(place),
+                Some((index, _)) if self.violation.is_none() => self.deliver(index),
                 _ => return,
             }
         }
     }
 
-    fn fire_nth(&mut self, id: ReplicaId, alarm: Alarm, place: u8) -> Option<()> {
-        let timer = self.nodes.get(id.index())?.timers(alarm).nth(place.into())?;
+    fn fire_nth(&mut self, id: ReplicaId, alarm: Alarm, index: u8) -> Option<()> {
+        let timer = self.nodes.get(id.index())?.timers(alarm).nth(index.into())?;
         self.wait_for(id, timer);
         self.fire(id, timer);
         Some(())
@@ -295,7 +293,7 @@ impl Replicas {
 
     fn end_leases(&mut self) {
         for id in self.replica_set().iter() {
-            let leases: Vec<_> = self.nodes[id.index()].timers.iter().copied().filter(|it| ends_a_lease(*it)).collect();
+            let leases: Vec<_> = self.nodes[id.index()].timers.iter().copied().filter(|timer| ends_a_lease(*timer)).collect();
             leases.into_iter().for_each(|lease| self.fire(id, lease));
         }
     }

@@ -4,22 +4,22 @@ use serde::{Deserialize, Serialize};
 use switchyard_diagram::{Exploration, Outcome, Text};
 use switchyard_explore::{Expect, Report};
 
-/// The description of a subject, and which searches it allows.
+/// A description of a laboratory input, and of the searches that it supports.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct About {
-    /// Its name for readers.
+    /// The display title.
     pub title: Text,
-    /// One or two sentences.
+    /// A description in one or two sentences.
     pub summary: Text,
-    /// Its source.
+    /// The source text.
     pub text: String,
-    /// A link's text, without `#`; none for a source that is too long.
+    /// The URL fragment of a shareable link, without `#`, or `None` if the source is too long.
     pub link: Option<String>,
-    /// True for a scenario of the scheduler, which the playground shows.
+    /// Whether the input is a scheduler scenario, which the playground page shows.
     pub on_playground: bool,
-    /// Some conditions that a hunt takes, the usual one first; none where there is nothing to hunt in.
+    /// Suggested conditions for a random search, with the default first. Empty if the input cannot be searched.
     pub conditions: Vec<Text>,
-    /// True where all orders can be explored.
+    /// Whether all interleavings can be explored.
     pub explorable: bool,
 }
 
@@ -28,25 +28,25 @@ pub struct About {
 pub struct Counterexample {
     /// The lowest seed that led to a counterexample.
     pub seed: u64,
-    /// How many steps it had when it was found.
+    /// The number of steps before shrinking.
     pub steps_before: usize,
-    /// How many are left.
+    /// The number of steps after shrinking.
     pub steps: usize,
-    /// The run as a scenario.
+    /// The run as a scenario file.
     pub text: String,
-    /// The same as a link's text, without `#`.
+    /// The run as the URL fragment of a shareable link, without `#`.
     pub link: String,
-    /// True for a scenario of the scheduler.
+    /// Whether the run is a scheduler scenario.
     pub on_playground: bool,
-    /// Its steps and their outcome in sentences.
+    /// Sentences that describe the steps and their outcome.
     pub storyboard: Vec<Text>,
 }
 
-/// `names` are those of the report's findings; `written` makes a scenario of a path.
-pub(super) fn exploration<S>(report: Report<S>, names: Vec<Text>, written: impl Fn(Vec<S>) -> String) -> Exploration {
+/// Converts a model checker's report into an `Exploration`. `names` has one name per finding, and `to_yaml` turns a path into a scenario file.
+pub(super) fn exploration<S>(report: Report<S>, names: Vec<Text>, to_yaml: impl Fn(Vec<S>) -> String) -> Exploration {
     let Report { states, transitions, depth, complete, findings } = report;
     let outcome = |(finding, name): (switchyard_explore::Finding<S>, Text)| {
-        let (expect, with_path) = match finding.property.expect {
+        let (expect, path_is_example) = match finding.property.expect {
             Expect::Always => ("always", false),
             Expect::Sometimes => ("sometimes", true),
             Expect::Eventually => ("eventually", false),
@@ -54,9 +54,9 @@ pub(super) fn exploration<S>(report: Report<S>, names: Vec<Text>, written: impl 
         Outcome {
             name,
             expect: expect.to_owned(),
-            holds: if finding.path.is_some() { Some(with_path) } else { complete.then_some(!with_path) },
+            holds: if finding.path.is_some() { Some(path_is_example) } else { complete.then_some(!path_is_example) },
             steps: finding.path.as_ref().map_or(0, Vec::len),
-            text: finding.path.map(&written),
+            text: finding.path.map(&to_yaml),
         }
     };
     Exploration {

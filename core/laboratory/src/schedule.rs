@@ -1,4 +1,4 @@
-//! Schedules: a protocol's replicas and the steps that they take, and the searches through other steps.
+//! Schedules, which are explicit step sequences for a protocol's replicas, and the random and exhaustive searches over them.
 
 use super::condition::{Condition, any_violation};
 use super::guarantee::Guarantee;
@@ -19,38 +19,38 @@ const STEPS_MAX: usize = 200;
 /// The largest bound on the drift of clocks.
 const DRIFT_MAX: f64 = 0.5;
 const PROPERTIES_MAX: usize = 16;
-/// The steps of one walk of a hunt.
+/// The maximum length of an untimed random walk.
 const WALK_STEPS: usize = 40;
-/// The steps that a future has beyond the length of the run.
+/// The number of steps by which a sampled continuation may outlast the original run.
 const EXTRA_STEPS: usize = 5;
 
-/// Replicas without a clock, and what happens to them in which order.
+/// An untimed system of replicas, and the sequence of steps to apply to it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Schedule {
-    /// The protocol, as in a scenario of the scheduler. Its times matter only with `at_most.drift`.
+    /// The protocol, as in a scheduler scenario. Its durations matter only if `at_most.drift` is set.
     pub control: ControlPolicy,
-    /// Further replicas, which get the log without a vote.
+    /// The number of additional replicas that receive the log but do not vote.
     #[serde(default, skip_serializing_if = "is_default")]
     pub learners: u8,
-    /// What happens. Searches leave them aside and begin at the start.
+    /// The steps to replay. Searches ignore them and begin at the initial state.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub steps: Vec<Step>,
-    /// What keeps an exploration finite.
+    /// The bounds that keep an exploration finite.
     #[serde(default, skip_serializing_if = "is_default")]
     pub at_most: Budget,
-    /// Sentences that an exploration expects of every state.
+    /// Predicates that must hold in every explored state.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub always: Vec<String>,
-    /// Of at least one state.
+    /// Predicates that must hold in at least one explored state.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub sometimes: Vec<String>,
-    /// Of some state on every path.
+    /// Predicates that must hold in some state on every path.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub eventually: Vec<String>,
 }
 
-/// How many steps of each kind one path of an exploration may have, and how far clocks may drift.
+/// Limits on the number of steps of each kind on one explored path, and on clock drift.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Budget {
@@ -62,7 +62,7 @@ pub struct Budget {
     reads: u8,
     restarts: u8,
     duplicates: u8,
-    /// The maximum drift of a clock, as a fraction. It switches the model of time on.
+    /// The maximum drift of a clock, as a fraction. Setting it enables the timing model for leases.
     #[serde(skip_serializing_if = "Option::is_none")]
     drift: Option<f64>,
 }
@@ -87,17 +87,15 @@ impl Default for Budget {
 }
 
 impl Budget {
-    /// In the order of [`Step::verb_index`]; none for the kinds that move messages.
+    /// Returns the limits indexed by [`Step::verb_index`], with `None` for the steps that deliver or drop messages.
     fn by_verb(self) -> [Option<u8>; Step::VERB_COUNT] {
         let Self { campaigns, timeouts, heartbeats, timers, writes, reads, restarts, duplicates, .. } = self;
-        let mut all = [None; Step::VERB_COUNT];
-        all[..7].copy_from_slice(&[campaigns, timeouts, heartbeats, timers, writes, reads, restarts].map(Some));
-        all[9] = Some(duplicates);
-        all
+        let [deliveries, exchanges, drops, talks] = [None; 4];
+[Some(campaigns), Some(timeouts), Some(heartbeats), Some(timers), Some(writes), Some(reads), Some(restarts), deliveries, exchanges, Some(duplicates), drops, talks]
     }
 }
 
-/// A walk that meets a hunt's condition, shortened.
+/// A random walk that meets the search condition, after shrinking.
 pub(super) struct ShrunkWalk {
     pub schedule: Schedule,
     pub steps_before: usize,
@@ -105,41 +103,41 @@ pub(super) struct ShrunkWalk {
 }
 
 impl Schedule {
-    pub(super) fn of(control: ControlPolicy) -> Self {
+    /*>>new*/ pub(super) fn of(control: ControlPolicy) -> Self {
         let (always, sometimes, eventually) = Default::default();
         Self { control, learners: 0, steps: Vec::new(), at_most: Budget::default(), always, sometimes, eventually }
     }
 
     pub(super) fn check(&self) -> Result<(), Problem> {
-        let wrong = |path: &str, message: String| Err(Problem { path: format!("schedule.{path}"), message });
+        let invalid = |path: &str, message: String| Err(Problem { path: format!("schedule.{path}"), message });
         let plan = self.control.build();
         let Some(abilities) = self.control.abilities() else {
-            return wrong("control", "expected a protocol, such as raft".to_owned());
+            return invalid("control", "expected a protocol, such as raft".to_owned());
         };
         if let Err((key, message)) = plan.check() {
-            return wrong(&format!("control.{}.{key}", self.control.key()), message);
+            return invalid(&format!("control.{}.{key}", self.control.key()), message);
         }
         if self.learners > 0 && !abilities.membership {
-            return wrong("learners", "this protocol has no learners".to_owned());
+            return invalid("learners", "this protocol has no learners".to_owned());
         }
         if plan.nodes() + usize::from(self.learners) > CONTROL_NODES as usize {
-            return wrong("learners", format!("expected at most {CONTROL_NODES} replicas in all"));
+            return invalid("learners", format!("expected at most {CONTROL_NODES} replicas in all"));
         }
         if self.steps.len() > STEPS_MAX {
-            return wrong("steps", format!("expected at most {STEPS_MAX}"));
+            return invalid("steps", format!("expected at most {STEPS_MAX}"));
         }
         if self.at_most.drift.is_some_and(|drift| !(0.0..=DRIFT_MAX).contains(&drift)) {
-            return wrong("at_most.drift", format!("expected 0 to {DRIFT_MAX}"));
+            return invalid("at_most.drift", format!("expected 0 to {DRIFT_MAX}"));
         }
         self.check_messages()?;
         let names = self.start(false).names();
-        for (key, _, sentences) in self.sentences() {
-            if sentences.len() > PROPERTIES_MAX {
-                return wrong(key, format!("expected at most {PROPERTIES_MAX}"));
+        for (key, _, predicates) in self.sentences() {
+            if predicates.len() > PROPERTIES_MAX {
+                return invalid(key, format!("expected at most {PROPERTIES_MAX}"));
             }
-            for (place, sentence) in sentences.iter().enumerate() {
-                if let Err(message) = Condition::parse(sentence, &names) {
-                    return wrong(&format!("{key}.{place}"), message);
+            for (index, predicate) in predicates.iter().enumerate() {
+                if let Err(message) = Condition::parse(predicate, &names) {
+                    return invalid(&format!("{key}.{index}"), message);
                 }
             }
         }
@@ -147,23 +145,23 @@ impl Schedule {
     }
 
     fn check_messages(&self) -> Result<(), Problem> {
-        let known: Vec<_> = messages(&self.control).collect();
-        for (place, step) in self.steps.iter().enumerate() {
-            if let Step::Deliver(pick) | Step::Exchange(pick) | Step::Duplicate(pick) = step
-                && !known.contains(&&*pick.kind)
+        let message_kinds: Vec<_> = messages(&self.control).collect();
+        for (index, step) in self.steps.iter().enumerate() {
+            if let Step::Deliver(message_ref) | Step::Exchange(message_ref) | Step::Duplicate(message_ref) = step
+                && !message_kinds.contains(&&*message_ref.kind)
             {
                 let key = self.control.key();
-                let kind = short(&pick.kind);
-                let all = known.join(", ");
+                let kind = short(&message_ref.kind);
+                let expected = message_kinds.join(", ");
                 let message =
-                    format!("{key} has no message {kind:?}: expected one of {all}{}", hint(&pick.kind, &known));
-                return Err(Problem { path: format!("schedule.steps.{place}"), message });
+                    format!("{key} has no message {kind:?}: expected one of {expected}{}", hint(&message_ref.kind, &message_kinds));
+                return Err(Problem { path: format!("schedule.steps.{index}"), message });
             }
         }
         Ok(())
     }
 
-    fn sentences(&self) -> [(&'static str, Expect, &[String]); 3] {
+    /*>>predicates*/ fn sentences(&self) -> [(&'static str, Expect, &[String]); 3] {
         [
             ("always", Expect::Always, &self.always),
             ("sometimes", Expect::Sometimes, &self.sometimes),
@@ -179,7 +177,7 @@ impl Schedule {
         self.at_most.drift.is_some()
     }
 
-    /// Returns this schedule with a model of time. Its drift defaults to the whole percents that the protocol allows.
+    /// Returns this schedule with the timing model enabled. The drift defaults to what the protocol allows, rounded down to a whole percent.
     pub(super) fn timed(&self) -> Self {
         let percent = self.control.build().drift_allowed_ppm().unwrap_or(0) / 10_000;
         self.with_drift(self.at_most.drift.or(Some(DRIFT_MAX.min(f64::from(percent) / 100.0))))
@@ -198,20 +196,20 @@ impl Schedule {
     }
 
     fn guarantees(&self) -> impl Iterator<Item = Guarantee> {
-        let own = profile(self.control.key()).map_or(&[][..], |profile| profile.promises);
-        let of_tasks = [Invariant::ExactlyOnce, Invariant::Fencing];
-        let common = Invariant::COMMON.into_iter().filter(move |it| !of_tasks.contains(it));
+        let protocol_invariants = profile(self.control.key()).map_or(&[][..], |profile| profile.promises);
+        let task_invariants = [Invariant::ExactlyOnce, Invariant::Fencing];
+        let common = Invariant::COMMON.into_iter().filter(move |it| !task_invariants.contains(it));
         let has_election_rules = self.is_timed() && self.control.key() == "raft";
         common
-            .chain(own.iter().copied())
+            .chain(protocol_invariants.iter().copied())
             .map(Guarantee::Log)
             .chain([Guarantee::CommitConsistency, Guarantee::Linearizability])
             .chain([Guarantee::ElectionTimer, Guarantee::PreVoteTerm].into_iter().filter(move |_| has_election_rules))
     }
 
     pub(super) fn conditions(&self) -> Vec<Text> {
-        let breaches = self.guarantees().map(Guarantee::violation_text);
-        [any_violation()].into_iter().chain(breaches).chain([text!("two leaders", "同时有两个领导者")]).collect()
+        let violations = self.guarantees().map(Guarantee::violation_text);
+        [any_violation()].into_iter().chain(violations).chain([text!("two leaders", "同时有两个领导者")]).collect()
     }
 
     pub(super) fn recording(&self) -> Recording {
@@ -228,11 +226,11 @@ impl Schedule {
         Condition::parse(text, &self.start(false).names())
     }
 
-    /// The walk of a seed, if it meets `condition`: shortened, and with the parameters of `given` wherever those do.
-    pub(super) fn counterexample(mut self, given: &Self, condition: &Condition, seed: u64) -> Option<ShrunkWalk> {
-        let promised = Condition::AnyExcept(Guarantee::Linearizability);
-        let is_lax = matches!(condition, Condition::AnyViolation) && protocol_params::reads_locally(&self.control);
-        let condition = if is_lax { &promised } else { condition };
+    /// Runs the random walk for `seed`. If it meets `condition`, returns it shrunk, with the parameters reset to those of `original` where possible.
+    pub(super) fn counterexample(mut self, original: &Self, condition: &Condition, seed: u64) -> Option<ShrunkWalk> {
+        let except_stale_reads = Condition::AnyExcept(Guarantee::Linearizability);
+        let allows_stale_reads = matches!(condition, Condition::AnyViolation) && protocol_params::reads_locally(&self.control);
+        let condition = if allows_stale_reads { &except_stale_reads } else { condition };
         let mut rng = Rng::stream(seed, "walk");
         let steps = if self.is_timed() {
             timed_walk(self.start(false), condition, &mut rng)?
@@ -241,16 +239,16 @@ impl Schedule {
         };
         let steps_before = steps.len();
         let steps = shorten(&self.start(false), steps, condition);
-        self.revert_unneeded(given, |schedule| replay(&schedule.start(false), &steps, condition).is_some());
+        self.revert_unneeded(original, |schedule| replay(&schedule.start(false), &steps, condition).is_some());
         self.steps = shorten(&self.start(false), steps, condition);
-        let broken = replay(&self.start(false), &self.steps, condition)?.0.violation.map(|(promise, _)| promise);
-        let learners = (self.learners != given.learners).then(|| format!("learners: {}", self.learners));
-        let drift = self.at_most.drift.filter(|_| !given.is_timed()).map(|drift| format!("at_most.drift: {drift}"));
+        let violation = replay(&self.start(false), &self.steps, condition)?.0.violation.map(|(guarantee, _)| guarantee);
+        let learners = (self.learners != original.learners).then(|| format!("learners: {}", self.learners));
+        let drift = self.at_most.drift.filter(|_| !original.is_timed()).map(|drift| format!("at_most.drift: {drift}"));
         let changes =
-            protocol_params::describe_changes(&given.control, &self.control, learners.into_iter().chain(drift));
-        let verdict = [condition.met_text(broken)]
+            protocol_params::describe_changes(&original.control, &self.control, learners.into_iter().chain(drift));
+        let verdict = [condition.met_text(violation)]
             .into_iter()
-            .chain(protocol_params::violation_causes(&self.control, broken))
+            .chain(protocol_params::violation_causes(&self.control, violation))
             .chain(changes)
             .chain(self.drifts_too_far().then(protocol_params::excess_drift_text));
         let mut storyboard = storyboard(self.start(false), &self.control, &self.steps);
@@ -258,13 +256,13 @@ impl Schedule {
         Some(ShrunkWalk { schedule: self, steps_before, storyboard })
     }
 
-    /// Goes back to each setting of `given` under which `holds` stays true.
-    fn revert_unneeded(&mut self, given: &Self, holds: impl Fn(&Self) -> bool) {
-        if holds(&Self { learners: given.learners, ..self.clone() }) {
-            self.learners = given.learners;
+    /// Restores each setting of `original` under which `holds` stays true.
+    fn revert_unneeded(&mut self, original: &Self, holds: impl Fn(&Self) -> bool) {
+        if holds(&Self { learners: original.learners, ..self.clone() }) {
+            self.learners = original.learners;
         }
         if let Some(simpler) =
-            [given.at_most.drift, Some(0.0)].map(|drift| self.with_drift(drift)).into_iter().find(&holds)
+            [original.at_most.drift, Some(0.0)].map(|drift| self.with_drift(drift)).into_iter().find(&holds)
         {
             *self = simpler;
         }
@@ -272,24 +270,24 @@ impl Schedule {
             let reverted = Self { control: control.clone(), ..self.clone() };
             (!reverted.drifts_too_far() || self.drifts_too_far()) && holds(&reverted)
         };
-        self.control = protocol_params::revert_unneeded(&given.control, self.control.clone(), &mut holds_with);
+        self.control = protocol_params::revert_unneeded(&original.control, self.control.clone(), &mut holds_with);
     }
 
-    /// After each step, random walks that are a little longer than what is left of the run.
+    /// Estimates the probability of `condition` after each step, from random walks that are a little longer than the rest of the run.
     pub(super) fn futures(&self, condition: &str, samples: u32) -> Result<Vec<Chance>, String> {
-        let mut past = self.start(false);
-        let parsed = Condition::parse(condition, &past.names())?;
-        let (_, length) = replay(&past, &self.steps, &parsed).ok_or_else(|| super::never_happens_error(condition))?;
-        let chance = |taken: usize| {
-            let last = taken.checked_sub(1).map(|last| &self.steps[last]).filter(|step| past.take_step(step));
-            let left = (length - taken + EXTRA_STEPS).min(WALK_STEPS);
-            let goes_wrong = |sample: &u32| {
-                walk(past.clone(), &parsed, left, &mut Rng::stream((*sample).into(), "future")).is_some()
+        let mut replicas = self.start(false);
+        let parsed = Condition::parse(condition, &replicas.names())?;
+        let (_, length) = replay(&replicas, &self.steps, &parsed).ok_or_else(|| super::never_happens_error(condition))?;
+        let estimate = |taken: usize| {
+            let last = taken.checked_sub(1).map(|last| &self.steps[last]).filter(|step| replicas.take_step(step));
+            let remaining = (length - taken + EXTRA_STEPS).min(WALK_STEPS);
+            let meets_condition = |sample: &u32| {
+                walk(replicas.clone(), &parsed, remaining, &mut Rng::stream((*sample).into(), "future")).is_some()
             };
-            let hits = (0..samples).filter(goes_wrong).count() as u32;
+            let hits = (0..samples).filter(meets_condition).count() as u32;
             Chance { at: taken as i64, hits, samples, causes: last.map(Step::describe).into_iter().collect() }
         };
-        Ok((0..=length).map(chance).collect())
+        Ok((0..=length).map(estimate).collect())
     }
 
     /// Returns the states that can follow `prefix`, whose steps do not count against the budget.
@@ -299,12 +297,12 @@ impl Schedule {
         let limits = self.at_most.by_verb();
         let budget = std::array::from_fn(|verb| limits[verb].map(|max| max.saturating_add(start.step_counts[verb])));
         let mut properties: Vec<_> = self.guarantees().map(|it| (it.name(), Expect::Always, Test::Kept(it))).collect();
-        let mut own = vec![(text!("a leader is elected", "选出了领导者"), Expect::Sometimes, "1 leader")];
-        for (_, expect, sentences) in self.sentences() {
-            own.extend(sentences.iter().map(|sentence| (Text::untranslated(sentence), expect, sentence.as_str())));
+        let mut named_predicates = vec![(text!("a leader is elected", "选出了领导者"), Expect::Sometimes, "1 leader")];
+        for (_, expect, predicates) in self.sentences() {
+            named_predicates.extend(predicates.iter().map(|predicate| (Text::untranslated(predicate), expect, predicate.as_str())));
         }
-        for (name, expect, sentence) in own {
-            properties.push((name, expect, Test::Meets(Condition::parse(sentence, &start.names())?)));
+        for (name, expect, predicate) in named_predicates {
+            properties.push((name, expect, Test::Meets(Condition::parse(predicate, &start.names())?)));
         }
         if self.at_most.writes > 0 {
             properties.push((text!("a write is answered", "写入得到答复"), Expect::Sometimes, Test::Written));
@@ -313,13 +311,13 @@ impl Schedule {
     }
 }
 
-enum Test {
-    Kept(Guarantee),
+/*>>PropertyCheck*/ enum Test {
+    /*>>NotViolated*/ Kept(Guarantee),
     Meets(Condition),
-    Written,
+    /*>>WriteAnswered*/ Written,
 }
 
-/// All orders of a schedule's replicas within its budget.
+/// All interleavings of a schedule's replicas within its budget.
 pub(super) struct StateSpace {
     /// The steps that lead to `start`.
     prefix: Vec<Step>,
@@ -329,7 +327,7 @@ pub(super) struct StateSpace {
 }
 
 impl StateSpace {
-    /// Searches the states. Each reported path is a whole schedule, with the prefix and the steps of a probe.
+    /// Searches the states. Each reported path is a complete schedule, including the prefix and any steps that expose a stale read.
     pub fn explore(&self, limits: &Limits, progress: &mut dyn FnMut(Progress) -> bool) -> Report<Step> {
         let mut report = explore(self, limits, progress);
         for (finding, (.., test)) in report.findings.iter_mut().zip(&self.properties) {
@@ -359,7 +357,7 @@ impl Model for StateSpace {
     fn steps(&self, state: &Replicas, steps: &mut Vec<Step>) {
         state.enabled_steps(steps);
         steps.retain(|step| {
-            self.budget[step.verb_index()].is_none_or(|most| state.step_counts[step.verb_index()] < most)
+            self.budget[step.verb_index()].is_none_or(|max| state.step_counts[step.verb_index()] < max)
         });
     }
 
@@ -368,7 +366,7 @@ impl Model for StateSpace {
         next.take_step(step).then_some(next)
     }
 
-    /// What is left of the budget decides what can follow, and what just happened whether a sentence holds.
+    /// Hashes the state with the budget used, which determines the enabled steps, and with the predicates' values, which can depend on the last step's events.
     fn fingerprint(&self, state: &Replicas) -> u64 {
         let used: [u8; Step::VERB_COUNT] =
             std::array::from_fn(|verb| self.budget[verb].map_or(0, |_| state.step_counts[verb]));
@@ -380,14 +378,14 @@ impl Model for StateSpace {
     }
 
     fn properties(&self) -> Vec<Property> {
-        let name = |test: &Test| if let Test::Kept(promise) = test { promise.key() } else { "sentence" };
+        let name = |test: &Test| if let Test::Kept(guarantee) = test { guarantee.key() } else { "sentence" };
         self.properties.iter().map(|(_, expect, test)| Property { name: name(test), expect: *expect }).collect()
     }
 
     fn holds(&self, property: usize, state: &Replicas) -> bool {
         match &self.properties[property].2 {
             Test::Kept(Guarantee::Linearizability) if state.probe_stale_read().is_some() => false,
-            Test::Kept(promise) => state.violation.is_none_or(|(broken, _)| broken != *promise),
+            Test::Kept(guarantee) => state.violation.is_none_or(|(violation, _)| violation != *guarantee),
             Test::Meets(condition) => state.meets(condition),
             Test::Written => state.has_answered_a_write(),
         }

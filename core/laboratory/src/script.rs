@@ -1,4 +1,4 @@
-//! Searches through a scenario of the scheduler: other seeds, and storms on top of its own script.
+//! Searches a scheduler scenario for failures, by varying the seed and adding random faults to its script.
 
 mod late_messages;
 mod storyboard;
@@ -26,69 +26,69 @@ use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
 use switchyard_world::swarm;
 use switchyard_world::world::World;
 
-/// Where a run of a search ends at the latest.
+/// The maximum number of simulation steps in one run of a search.
 const STEPS_MAX: u64 = 2_000_000;
-/// A metric takes a whole view of the world, so a sentence with one is tried after so many steps, and at the end.
+/// The number of steps between evaluations of a predicate with a metric, which needs a full view of the world. The predicate is also evaluated at the end.
 const METRIC_INTERVAL: u64 = 128;
-/// Progress takes a look at every unfinished task, and is checked after so many steps, and at the end.
+/// The number of steps between liveness checks, which scan every unfinished task. Liveness is also checked at the end.
 const PROGRESS_EVERY: u64 = 4_096;
-/// Where storms end in a run that has no `until`.
-const STORMS_END: Time = Time(10_000_000);
-/// Moments of a curve, besides those of the script.
-const MOMENT_COUNT: u64 = 20;
+/// The time at which random faults end in a run that has no `until`.
+/*>>DEFAULT_FAULTS_END*/ const STORMS_END: Time = Time(10_000_000);
+/// The number of equal intervals at which `futures` estimates a probability, and the maximum number of script times that it adds.
+/*>>ESTIMATE_COUNT*/ const MOMENT_COUNT: u64 = 20;
 
 pub(super) fn conditions(scenario: &Scenario) -> Vec<Text> {
-    let of_tasks = [text!("p99 above 2 s", "p99 超过 2 秒"), text!("on deadline miss", "有任务错过截止时间")];
-    let of_tasks = of_tasks.into_iter().chain([Guarantee::Progress.violation_text()]);
-    let breaches = [Guarantee::Log(Invariant::ElectionSafety), Guarantee::Linearizability];
-    let of_replicas = [any_violation(), text!("two leaders", "同时有两个领导者")];
-    let of_replicas =
-        of_replicas.into_iter().chain(breaches.map(Guarantee::violation_text)).filter(|_| scenario.is_replicated());
-    of_replicas.chain(of_tasks.filter(|_| !scenario.nodes.is_empty())).collect()
+    let task_conditions = [text!("p99 above 2 s", "p99 超过 2 秒"), text!("on deadline miss", "有任务错过截止时间")];
+    let task_conditions = task_conditions.into_iter().chain([Guarantee::Progress.violation_text()]);
+    let violations = [Guarantee::Log(Invariant::ElectionSafety), Guarantee::Linearizability];
+    let replica_conditions = [any_violation(), text!("two leaders", "同时有两个领导者")];
+    let replica_conditions =
+        replica_conditions.into_iter().chain(violations.map(Guarantee::violation_text)).filter(|_| scenario.is_replicated());
+    replica_conditions.chain(task_conditions.filter(|_| !scenario.nodes.is_empty())).collect()
 }
 
-/// The run of a seed under `faults`, if it meets `condition`: shrunk, and with the parameters of `given` wherever those do.
+/// Runs `scenario` with `seed` and `faults`. If the run meets `condition`, returns it shrunk, with the parameters reset to those of `original` where possible.
 pub(super) fn counterexample(
     scenario: &Scenario,
-    given: Option<&ControlPolicy>,
+    original: Option<&ControlPolicy>,
     mut faults: Vec<Step>,
     condition: &Condition,
     seed: u64,
 ) -> Result<Option<Counterexample>, String> {
-    let under = |faults: &[Step]| Scenario { seed, script: [&scenario.script, faults].concat(), ..scenario.clone() };
-    let run = under(&faults);
+    let with_faults = |faults: &[Step]| Scenario { seed, script: [&scenario.script, faults].concat(), ..scenario.clone() };
+    let run = with_faults(&faults);
     if is_ruled_out(&run, condition) {
         return Ok(None);
     }
-    let Some(mut last) = first_hit(&run, condition)? else { return Ok(None) };
-    faults.retain(|step| step.at <= last.at);
+    let Some(mut last_hit) = first_hit(&run, condition)? else { return Ok(None) };
+    faults.retain(|step| step.at <= last_hit.at);
     let steps_before = faults.len();
-    let mut holds = |run: &Scenario| first_hit(run, condition).ok().flatten().map(|hit| last = hit).is_some();
-    let faults = shrink(faults, &mut |faults| holds(&under(faults)));
-    // Claims and lanes belong to the run that the scenario's author meant.
-    let mut found = Scenario { expect: BTreeMap::new(), lanes: Vec::new(), summary: String::new(), ..under(&faults) };
-    if let Some((given, varied)) = given.zip(found.control.clone()) {
+    let mut holds = |run: &Scenario| first_hit(run, condition).ok().flatten().map(|hit| last_hit = hit).is_some();
+    let faults = shrink(faults, &mut |faults| holds(&with_faults(faults)));
+    // The expectations, lanes and summary apply only to the author's original run.
+    let mut found = Scenario { expect: BTreeMap::new(), lanes: Vec::new(), summary: String::new(), ..with_faults(&faults) };
+    if let Some((original, varied)) = original.zip(found.control.clone()) {
         let mut holds = |control: &ControlPolicy| {
             let run = Scenario { control: Some(control.clone()), ..found.clone() };
             (!drifts_too_far(&run) || drifts_too_far(&found)) && holds(&run)
         };
-        found.control = Some(protocol_params::revert_unneeded(given, varied, &mut holds));
+        found.control = Some(protocol_params::revert_unneeded(original, varied, &mut holds));
     }
-    let causes = found.control.iter().flat_map(|control| protocol_params::violation_causes(control, last.violation));
-    let changes = given
+    let causes = found.control.iter().flat_map(|control| protocol_params::violation_causes(control, last_hit.violation));
+    let changes = original
         .zip(found.control.as_ref())
-        .and_then(|(given, found)| protocol_params::describe_changes(given, found, None));
-    let drift = (last.violation.is_some() && drifts_too_far(&found)).then(protocol_params::excess_drift_text);
+        .and_then(|(original, found)| protocol_params::describe_changes(original, found, None));
+    let drift = (last_hit.violation.is_some() && drifts_too_far(&found)).then(protocol_params::excess_drift_text);
     let verdict =
-        [with_time(last.at, &condition.met_text(last.violation))].into_iter().chain(causes).chain(changes).chain(drift);
+        [with_time(last_hit.at, &condition.met_text(last_hit.violation))].into_iter().chain(causes).chain(changes).chain(drift);
     let storyboard =
-        storyboard(&found, faults.iter().map(|it| (it.at, describe(it))).chain([(last.at, join_sentences(verdict))]))?;
+        storyboard(&found, faults.iter().map(|fault| (fault.at, describe(fault))).chain([(last_hit.at, join_sentences(verdict))]))?;
     let text = found.to_yaml();
-    let link = link::encode(&found, &[], last.at, None);
+    let link = link::encode(&found, &[], last_hit.at, None);
     Ok(Some(Counterexample { seed, steps_before, steps: faults.len(), text, link, on_playground: true, storyboard }))
 }
 
-/// The control plane alone, with the faults of a seed. They come as often as messages from the start.
+/// Returns a scenario with only a control plane, and random faults for `seed`. The faults begin at time zero and are about as frequent as messages.
 pub(super) fn control_plane_scenario(control: ControlPolicy, seed: u64) -> Result<(Scenario, Vec<Step>), String> {
     const BARE_SCENARIO: &str = "{version: 1, until: 1s, control: raft, nodes: [], network: {latency: {fixed: 5ms}}}";
     let abilities = control.abilities().unwrap_or_default();
@@ -103,12 +103,12 @@ pub(super) fn control_plane_scenario(control: ControlPolicy, seed: u64) -> Resul
     Ok((Scenario { until: Some(end + Duration::from_millis(400)), ..scenario }, steps))
 }
 
-/// A lease is safe only among clocks that are about right, so a run with others shows nothing about the protocol.
+/// Clamps clock rates to the drift that the protocol allows. Leases assume that bound, so a run beyond it shows nothing about the protocol.
 fn keep_clocks_within_allowance(scenario: &Scenario, steps: &mut [Step]) {
     let Some(allowed) = scenario.control.as_ref().and_then(|control| control.build().drift_allowed_ppm()) else {
         return;
     };
-    // At the very edge, rounding to microseconds would decide.
+    // Stay just inside the bound, where rounding to microseconds cannot decide the outcome.
     let permille = f64::from((allowed / 1_000).saturating_sub(1));
     for step in steps {
         if let Input::Drift { rate, .. } = &mut step.input {
@@ -117,32 +117,32 @@ fn keep_clocks_within_allowance(scenario: &Scenario, steps: &mut [Step]) {
     }
 }
 
-/// The faults of a seed. They lie in the first half of the run, so that what still goes wrong later is the system's doing.
+/// Returns the random faults for `seed`. They fall in the first half of the run, so that later failures are due to the system itself.
 pub(super) fn random_faults(scenario: &Scenario, seed: u64) -> Vec<Step> {
     let mut rng = Rng::stream(seed, "hunt");
     let mut names = scenario.names();
     // A fault of a worker that has yet to join, or has left, is an error.
     let leaves =
-        |name: &String| scenario.script.iter().any(|step| matches!(&step.input, Input::RemoveNode(it) if it == name));
+        |name: &String| scenario.script.iter().any(|step| matches!(&step.input, Input::RemoveNode(removed) if removed == name));
     names.workers = scenario.node_names().into_iter().filter(|name| !leaves(name)).collect();
     let end = scenario.until.map_or(STORMS_END, |until| Time(until.0 / 2));
     let start = Time(rng.below(end.0 / 1_000 + 1) * 1_000 * rng.below(2));
-    let hop = scenario.network.latency.as_ref().map_or(Duration::ZERO, |latency| latency.mean().min(Duration::SECOND));
+    let message_delay = scenario.network.latency.as_ref().map_or(Duration::ZERO, |latency| latency.mean().min(Duration::SECOND));
     let turns = [0, 2, 10, 40, 40, 40][rng.below(6) as usize];
     let abilities = scenario.control.as_ref().and_then(ControlPolicy::abilities);
     let mut steps = match abilities.filter(|_| names.workers.is_empty() || rng.below(3) > 0) {
         Some(abilities) => {
             let kinds = [&AGAINST_SAFETY[..], &AGAINST_CLIENTS].concat();
-            let (steps, _) = Storm::new(rng, names.control, start, hop).blow(&kinds, Storm::write, turns);
-            // The members are a part of the setting: a storm changes them only where the scenario does.
+            let (steps, _) = Storm::new(rng, names.control, start, message_delay).blow(&kinds, Storm::write, turns);
+            // Membership is part of the configuration, so random faults change it only if the scenario does.
             let is_change = |step: &Step| matches!(step.input, Input::SetReplicas { .. });
             let may_change = abilities.membership && scenario.script.iter().any(is_change);
             steps.into_iter().filter(|step| may_change || !is_change(step)).collect()
         }
         None if names.workers.is_empty() => Vec::new(),
         None => {
-            let hop = Duration(end.0 / 400).max(hop);
-            Storm::new(rng, names.workers, start, hop).blow(&AGAINST_WORKERS, Storm::reboot, turns / 2).0
+            let message_delay = Duration(end.0 / 400).max(message_delay);
+            Storm::new(rng, names.workers, start, message_delay).blow(&AGAINST_WORKERS, Storm::reboot, turns / 2).0
         }
     };
     steps.retain(|step| step.at < end);
@@ -151,13 +151,14 @@ pub(super) fn random_faults(scenario: &Scenario, seed: u64) -> Vec<Step> {
     steps
 }
 
+/// The point at which a run first meets the search condition.
 #[derive(Clone, Copy)]
 struct Hit {
     at: Time,
     violation: Option<Guarantee>,
 }
 
-/// What the events of one step were.
+/// A summary of the events of one simulation step.
 #[derive(Default)]
 struct StepEvents {
     happened: EventCategories,
@@ -171,9 +172,7 @@ impl Sink for StepEvents {
     }
 }
 
-/// True when a run without a trace, and without a look at every step, shows that the condition never holds. A violation of the
-/// log stays once it is there, and progress is checked at the same steps as in [`run_to_hit`]. The steps differ only once
-/// a link is dead for good, and progress is not promised then.
+/// Returns whether a fast run, without a trace or per-step checks, shows that the condition never holds. This is sound because a log violation persists, and liveness is checked at the same steps as in [`run_to_hit`]. The steps differ only once a link is permanently down, and liveness is not guaranteed then.
 fn is_ruled_out(scenario: &Scenario, condition: &Condition) -> bool {
     let names_event = |step: &Step| matches!(step.input, Input::Drop(_) | Input::Hold(_) | Input::Deliver(_));
     let needs_trace = matches!(condition, Condition::Sentence(_) | Condition::Violation(Guarantee::Linearizability));
@@ -194,7 +193,7 @@ fn is_ruled_out(scenario: &Scenario, condition: &Condition) -> bool {
     true
 }
 
-/// False where the condition does not ask for progress.
+/// Returns whether `condition` covers liveness and `world` violates it.
 fn is_stalled(world: &World, condition: &Condition) -> bool {
     matches!(condition, Condition::AnyViolation | Condition::Violation(Guarantee::Progress))
         && world.progress().unfinished.is_some_and(|unfinished| unfinished.broken)
@@ -207,18 +206,18 @@ fn first_hit(scenario: &Scenario, condition: &Condition) -> Result<Option<Hit>, 
 }
 
 fn run_to_hit(world: &mut World, condition: &Condition, until: Time) -> Option<Hit> {
-    let is_costly = matches!(condition, Condition::Sentence(sentence) if sentence.has_figure());
+    let is_costly = matches!(condition, Condition::Sentence(predicate) if predicate.has_figure());
     let wants_reads = matches!(condition, Condition::Violation(Guarantee::Linearizability));
     for step in 1..=STEPS_MAX {
         let mut seen = StepEvents::default();
         let ended = world.run_some(until, 1, &mut seen);
         let is_stale = wants_reads && seen.has_read && world.metric("control.stale_reads") > Some(0.0);
-        let violation = world.broken().map(|it| Guarantee::Log(it.invariant));
+        let violation = world.broken().map(|violation| Guarantee::Log(violation.invariant));
         let is_stalled = (ended || step % PROGRESS_EVERY == 0) && is_stalled(world, condition);
         let violation =
             is_stale.then_some(Guarantee::Linearizability).or(violation).or(is_stalled.then_some(Guarantee::Progress));
         let is_due = !is_costly || ended || step % METRIC_INTERVAL == 0;
-        if condition.holds(violation, |sentence: &Predicate| is_due && sentence.holds(world, seen.happened)) {
+        if condition.holds(violation, |predicate: &Predicate| is_due && predicate.holds(world, seen.happened)) {
             return Some(Hit { at: world.now(), violation });
         }
         if ended {
@@ -228,7 +227,7 @@ fn run_to_hit(world: &mut World, condition: &Condition, until: Time) -> Option<H
     None
 }
 
-/// From each moment before the condition holds, futures with other seeds and without the rest of the script.
+/// Estimates the probability of `condition` at times up to its first occurrence, by continuing the run with other seeds and without the rest of the script.
 pub(super) fn futures(scenario: &Scenario, condition: &str, samples: u32) -> Result<Vec<Chance>, String> {
     let names = scenario.names();
     let parsed = Condition::parse(condition, &names)?;
@@ -241,26 +240,26 @@ pub(super) fn futures(scenario: &Scenario, condition: &str, samples: u32) -> Res
     let hit = first_hit(&up_to(Time::NEVER), &parsed)?.ok_or_else(|| super::never_happens_error(condition))?;
     let horizon = hit.at + Duration(hit.at.0 / 4);
     let scripted = script.iter().map(|step| step.at).filter(|at| *at < hit.at).rev().take(MOMENT_COUNT as usize);
-    let even = (0..=MOMENT_COUNT)
+    let evenly_spaced = (0..=MOMENT_COUNT)
         .map(|part| Time((u128::from(hit.at.0) * u128::from(part) / u128::from(MOMENT_COUNT)) as u64));
-    let moments: BTreeSet<_> = even.chain(scripted).collect();
+    let times: BTreeSet<_> = evenly_spaced.chain(scripted).collect();
     let mut before = None;
-    let chance = |at: Time| {
+    let estimate = |at: Time| {
         let mut past = World::new(&up_to(at)).map_err(|problem| problem.to_string())?;
         past.await_input(true);
         let happened = run_to_hit(&mut past, &parsed, at).is_some() || at == hit.at;
-        let goes_wrong = |sample: &u32| {
+        let meets_condition = |sample: &u32| {
             let mut future = past.clone();
             future.reseed(u64::from(*sample));
             run_to_hit(&mut future, &parsed, horizon).is_some()
         };
-        let hits = if happened { samples } else { (0..samples).filter(goes_wrong).count() as u32 };
+        let hits = if happened { samples } else { (0..samples).filter(meets_condition).count() as u32 };
         let since = before.replace(at);
         let causes =
             script.iter().filter(|step| Some(step.at) > since && step.at <= at).take(8).map(describe).collect();
         Ok(Chance { at: at.0 as i64, hits, samples, causes })
     };
-    moments.into_iter().map(chance).collect()
+    times.into_iter().map(estimate).collect()
 }
 
 #[cfg(test)]
@@ -270,7 +269,7 @@ mod tests {
     use switchyard_world::view::View;
 
     #[test]
-    fn a_storm_over_members_that_change_is_a_valid_script() {
+    fn random_faults_are_valid_when_membership_changes() {
         let scenario = builtin::scenario("growing").unwrap();
         assert_eq!(scenario.names().control, ["n1", "n2", "n3", "n4", "n5"]);
         for seed in 0..200 {
@@ -286,15 +285,15 @@ mod tests {
             let scenario = builtin::scenario(key).unwrap();
             for seed in 0..24 {
                 let script = [scenario.script.clone(), random_faults(&scenario, seed)].concat();
-                let mut whole = World::new(&Scenario { seed, script, ..scenario.clone() }).unwrap();
-                let mut short = whole.clone();
+                let mut full = World::new(&Scenario { seed, script, ..scenario.clone() }).unwrap();
+                let mut short = full.clone();
                 short.skip_futile_retransmissions();
                 let outcome = |world: &mut World| {
                     world.run(Time::NEVER, &mut ());
                     (View { messages: Vec::new(), ..world.view() }, world.progress())
                 };
-                assert!(outcome(&mut whole) == outcome(&mut short), "{key}, seed {seed}");
-                shorter += u32::from(short.steps() < whole.steps());
+                assert!(outcome(&mut full) == outcome(&mut short), "{key}, seed {seed}");
+                shorter += u32::from(short.steps() < full.steps());
             }
         }
         assert!(shorter >= 5, "{shorter}");

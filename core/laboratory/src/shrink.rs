@@ -1,6 +1,6 @@
 //! Shrinking by delta debugging (Zeller and Hildebrandt, 2002).
 
-/// Takes runs of items away, and then any two, for as long as `holds` stays true.
+/// Removes contiguous ranges of items, and then pairs of items, for as long as `holds` stays true.
 pub(super) fn shrink<T: Clone>(mut items: Vec<T>, holds: &mut dyn FnMut(&[T]) -> bool) -> Vec<T> {
     loop {
         let count = items.len();
@@ -24,13 +24,13 @@ pub(super) fn shrink<T: Clone>(mut items: Vec<T>, holds: &mut dyn FnMut(&[T]) ->
     }
 }
 
-/// A fault and its end are needed together or not at all, however far apart they are.
+/// Returns `items` without the first pair whose removal keeps `holds` true. A fault and its recovery can only be removed together, however far apart they are.
 fn without_a_pair<T: Clone>(items: &[T], holds: &mut dyn FnMut(&[T]) -> bool) -> Option<Vec<T>> {
-    /// Pairs grow with the square.
+    /// The maximum length at which pairs are tried, since their number grows quadratically.
     const ITEMS_MAX: usize = 30;
     let count = if items.len() > ITEMS_MAX { 0 } else { items.len() };
     let pairs = (0..count).flat_map(|first| (first + 2..count).map(move |second| (first, second)));
-    let mut shorter = pairs.map(|(one, other)| [&items[..one], &items[one + 1..other], &items[other + 1..]].concat());
+    let mut shorter = pairs.map(|(first, second)| [&items[..first], &items[first + 1..second], &items[second + 1..]].concat());
     shorter.find(|shorter| holds(shorter))
 }
 
@@ -39,14 +39,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_needed_stays_and_nothing_else() {
+    fn shrink_keeps_exactly_the_needed_items() {
         let needed = [7, 40, 93];
         assert_eq!(shrink((0..100).collect(), &mut |items| needed.iter().all(|it| items.contains(it))), needed);
         assert_eq!(shrink(vec![1, 2, 3], &mut |_| true), [0; 0]);
     }
 
     #[test]
-    fn two_items_that_can_only_go_together_go() {
+    fn shrink_removes_a_pair_of_interdependent_items() {
         let mut holds = |items: &[u8]| items.contains(&2) && items.contains(&1) == items.contains(&3);
         assert_eq!(shrink(vec![1, 2, 3], &mut holds), [2]);
     }

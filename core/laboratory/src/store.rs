@@ -1,8 +1,6 @@
-//! A replicated store with clients, as a timed simulation whose history is judged.
+//! A timed simulation of a replicated store with clients, whose history is checked against a consistency model.
 //!
-//! The store sits on one node, on the log of any protocol, or on quorums without a leader. Clients read and write, or
-//! run a recipe such as a lock. Every draw is a function of the seed, a place and a moment, so taking a step out of the
-//! script leaves the delays of the others alone; shrinking rests on that. The manual has the fields and the rules.
+//! The store runs on one node, on the log of any consensus protocol, or on leaderless quorums. Clients read and write, or run a coordination recipe such as a lock. Every random draw is a function of the seed, a location and a time, so removing a step from the script does not change the delays of the others; shrinking relies on that. The manual describes the fields and the rules.
 
 mod level;
 mod settings;
@@ -43,38 +41,38 @@ use switchyard_consensus::{ControlPolicy, Plan};
 use switchyard_diagram::{Recording, Text};
 use switchyard_scenario::is_default;
 
-/// Everything but the seed that decides a run.
+/// The configuration of a store experiment, which together with a seed determines a run.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Store {
-    /// The run ends here at the latest.
+    /// The maximum duration of the run.
     #[serde(skip_serializing_if = "is_millis::<10_000>")]
     pub until: Duration,
-    /// The protocol on whose log the store sits. Without it and without `quorum` there is one node.
+    /// The consensus protocol that replicates the store's log. If neither this nor `quorum` is set, there is one node.
     #[serde(skip_serializing_if = "is_default")]
     pub control: Option<ControlPolicy>,
     /// Replication without a leader.
     #[serde(skip_serializing_if = "is_default")]
     pub quorum: Option<Quorum>,
-    /// How reads on a log are served, unless a step says otherwise.
+    /// The consistency level of reads from a log-based store, unless a step overrides it.
     #[serde(skip_serializing_if = "is_default")]
     pub consistency: Level,
     /// The consistency model that the history is checked against; `consistency` if none is given.
     #[serde(skip_serializing_if = "is_default")]
     pub promise: Option<Level>,
-    /// The bound of bounded staleness.
+    /// The maximum staleness of a read under bounded staleness.
     #[serde(skip_serializing_if = "is_millis::<100>")]
     pub staleness: Duration,
-    /// How long messages take.
+    /// The network's latency settings.
     #[serde(skip_serializing_if = "is_default")]
     pub network: Network,
-    /// The clients, and the operations that they draw.
+    /// The clients and their random workload.
     #[serde(skip_serializing_if = "is_default")]
     pub clients: Clients,
-    /// What the clients run in place of reads and writes.
+    /// The coordination recipe that the clients run instead of reads and writes.
     #[serde(skip_serializing_if = "is_default")]
     pub recipe: Option<Recipe>,
-    /// Faults, and operations that are written out.
+    /// Scripted faults and operations.
     #[serde(skip_serializing_if = "is_default")]
     pub script: Vec<Step>,
 }
@@ -107,7 +105,7 @@ impl Store {
         sim.recording()
     }
 
-    /// The consistency model that the history is checked against.
+    /// Returns the consistency model that the history is checked against.
     pub fn promised(&self) -> Level {
         self.promise.unwrap_or(self.consistency)
     }
@@ -120,7 +118,7 @@ impl Store {
         self.quorum.as_ref().map_or_else(|| self.plan().nodes().max(1), Quorum::ring_size)
     }
 
-    /// The names of the clients, then of the nodes, then of the resource that a lock protects.
+    /// Returns the names of the diagram's lanes: the clients, the nodes, and then the resource that a lock protects.
     fn lane_names(&self) -> Vec<String> {
         let clients = ('A'..='Z').take(self.clients.count as usize).map(String::from);
         let nodes = (1..=self.node_count()).map(|number| format!("n{number}"));
@@ -135,13 +133,13 @@ impl Store {
         self.clients.mix.transaction > 0 || self.script.iter().any(|step| step.transaction.is_some())
     }
 
-    /// True when each read returns the value of one write, which the checkers of the weaker models need.
+    /// Returns whether each read returns the value of a single write, which the checkers of the weaker models need.
     fn is_traceable(&self) -> bool {
         self.is_plain() && self.quorum.as_ref().is_none_or(|quorum| quorum.versions != Versions::Vectors)
     }
 
-    /// True when clients only read and write single keys.
-    fn is_plain(&self) -> bool {
+    /// Returns whether clients only read and write single keys.
+    /*>>has_only_reads_and_writes*/ fn is_plain(&self) -> bool {
         !self.has_transactions() && self.clients.mix.cas == 0 && self.script.iter().all(|step| step.cas.is_none())
     }
 }

@@ -1,4 +1,4 @@
-//! Fault injection: random faults and writes about as often as messages, to reach the rare orders in which mistakes show.
+//! Generates storms: scripts of random faults and writes that are about as frequent as messages, to reach the rare interleavings that expose bugs.
 //!
 //! Each storm uses some kinds of fault and leaves the others out (Groce and others, "Swarm Testing", 2012).
 
@@ -6,10 +6,10 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
 use switchyard_scenario::{All, ChangeWay, DirectedLink, Impair, Input, Slow, Step};
 
-/// What a turn does.
+/// A fault generator, which appends one turn's steps to a storm's script.
 pub type Kind = fn(&mut Storm);
 
-/// Turns that try the safety of a replicated log.
+/// Fault generators that test the safety of a replicated log.
 pub const AGAINST_SAFETY: [Kind; 11] = [
     |storm| _ = storm.split(),
     |storm| storm.on_random_node(Input::Timeout),
@@ -31,12 +31,12 @@ pub const AGAINST_SAFETY: [Kind; 11] = [
     },
 ];
 
-/// Turns that try its reads and its progress.
+/// Fault generators that test the reads and the liveness of a replicated log.
 pub const AGAINST_CLIENTS: [Kind; 7] = [
     Storm::cut_link,
     |storm| {
-        let deaf = |to| Impair { from: "all".to_owned(), to, loss: 1.0, duplicate: 0.0, delay: Duration::ZERO };
-        storm.on_random_node(|node| Input::Impair(deaf(node)));
+        let drop_incoming = |to| Impair { from: "all".to_owned(), to, loss: 1.0, duplicate: 0.0, delay: Duration::ZERO };
+        storm.on_random_node(|node| Input::Impair(drop_incoming(node)));
     },
     Storm::read_after_timeout,
     |storm| storm.on_random_node(Input::Read),
@@ -45,11 +45,11 @@ pub const AGAINST_CLIENTS: [Kind; 7] = [
     |storm| storm.temporary_fault(Input::Crash, Input::Restart),
 ];
 
-/// Turns that change the members one at a time.
+/// Fault generators that change the membership one node at a time.
 pub(super) const AGAINST_MEMBERS: [Kind; 3] =
     [Storm::remove_under_two_leaders, |storm| storm.on_random_node(Input::RemoveMember), Storm::lead_a_majority];
 
-/// Turns for workers.
+/// Fault generators for workers.
 pub const AGAINST_WORKERS: [Kind; 4] = [
     |storm| storm.temporary_fault(Input::Crash, Input::Restart),
     |storm| storm.temporary_fault(Input::Pause, Input::Resume),
@@ -59,7 +59,7 @@ pub const AGAINST_WORKERS: [Kind; 4] = [
     },
 ];
 
-/// A script that is being drawn.
+/// A builder of a random fault script.
 pub struct Storm {
     rng: Rng,
     /// Invariant: not empty.
@@ -71,17 +71,18 @@ pub struct Storm {
 }
 
 impl Storm {
-    /// A storm over these nodes that begins at `now`. `hop` is how long a message takes.
-    pub fn new(rng: Rng, nodes: Vec<String>, now: Time, hop: Duration) -> Self {
-        Self { rng, nodes, now, hop_delay: hop.max(Duration::from_millis(1)), script: Vec::new(), writes: 0 }
+    /// Creates a storm on `nodes` that begins at `now`. `hop_delay` is the latency of one message.
+    pub fn new(rng: Rng, nodes: Vec<String>, now: Time, hop_delay: Duration) -> Self {
+        Self { rng, nodes, now, hop_delay: hop_delay.max(Duration::from_millis(1)), script: Vec::new(), writes: 0 }
     }
 
-    /// The steps of up to `turns` turns, with six of `kinds` and `staple`; and when the last one ends.
-    pub fn blow(mut self, kinds: &[Kind], staple: Kind, turns: usize) -> (Vec<Step>, Time) {
-        let kinds: Vec<_> = (0..6).map(|_| self.one_of(kinds)).chain([staple]).collect();
-        let pace = self.one_of(&[2, 4, 8, 16]);
+    /// Runs `turns` turns, each with a generator chosen from `always_enabled` and six random picks of `kinds`. Returns the script and the time at which the last turn ends.
+    /*>>generate*/ pub fn blow(mut self, kinds: &[Kind], always_enabled: Kind, turns: usize) -> (Vec<Step>, Time) {
+        const KINDS_PER_STORM: usize = 6;
+let kinds: Vec<_> = (0..KINDS_PER_STORM).map(|_| self.one_of(kinds)).chain([always_enabled]).collect();
+        let max_gap_hops = self.one_of(&[2, 4, 8, 16]);
         for _ in 0..turns {
-            self.wait(pace);
+            self.wait(max_gap_hops);
             self.one_of(&kinds)(&mut self);
         }
         (self.script, self.now)
@@ -97,7 +98,7 @@ impl Storm {
         nodes
     }
 
-    /// Lets up to so many message delays pass, in whole milliseconds.
+    /// Advances time by up to `hops` message delays, in whole milliseconds.
     fn wait(&mut self, hops: u64) {
         self.now = self.now + Duration::from_millis(1 + self.rng.below(hops * self.hop_delay.0 / 1_000));
     }
@@ -111,14 +112,14 @@ impl Storm {
         self.add(input(node));
     }
 
-    /// Parts a bare majority from the rest, and returns one of its nodes.
+    /// Partitions a bare majority from the other nodes, and returns one node of that majority.
     fn split(&mut self) -> String {
         let mut majority = self.shuffled_nodes();
         let rest = majority.split_off(self.nodes.len() / 2 + 1);
-        let one = majority[0].clone();
+        let member = majority[0].clone();
         self.add(Input::Heal(All::All));
         self.add(Input::Partition(vec![majority, rest]));
-        one
+        member
     }
 
     fn lead_a_majority(&mut self) {
@@ -127,23 +128,22 @@ impl Storm {
         self.wait(8);
     }
 
-    /// A campaign meets another majority in each round trip, and then none.
+    /// Starts an election in which the candidate reaches a different majority in each round trip, and finally none.
     fn lead_shifting_majorities(&mut self) {
         let node = self.split();
         self.add(Input::Timeout(node.clone()));
         self.now = self.now + Duration::from_millis(1);
-        for company in [self.one_of(&[0, self.nodes.len() / 2]), 0] {
+        for reachable_peers in [self.one_of(&[0, self.nodes.len() / 2]), 0] {
             self.now = self.now + self.hop_delay;
             self.add(Input::Heal(All::All));
             self.now = self.now + self.hop_delay;
             let mut rest: Vec<_> = self.shuffled_nodes().into_iter().filter(|other| *other != node).collect();
-            let reached = rest.drain(..company).chain([node.clone()]).collect();
+            let reached = rest.drain(..reachable_peers).chain([node.clone()]).collect();
             self.add(Input::Partition(vec![reached, rest]));
         }
     }
 
-    /// A leader is cut off as it removes a voter, and its successor removes another as soon as it is elected. Then the first
-    /// meets the voter that the second has given up.
+    /// Isolates a leader as it removes a voter, and makes its successor remove another as soon as it is elected. Then connects the first leader to the voter that the second removed.
     fn remove_under_two_leaders(&mut self) {
         let nodes = self.shuffled_nodes();
         let [first, second, removed, rest @ ..] = &nodes[..] else { return };
@@ -166,7 +166,7 @@ impl Storm {
         self.wait(8);
     }
 
-    /// A client writes a letter.
+    /// Adds a client write of the next letter of the alphabet.
     pub fn write(&mut self) {
         self.add(Input::Write(char::from(b'A' + self.writes % 26)));
         self.writes = self.writes.wrapping_add(1);
@@ -177,32 +177,32 @@ impl Storm {
         self.write();
     }
 
-    /// A node crashes and restarts at once.
+    /// Crashes a random node and restarts it immediately.
     pub fn reboot(&mut self) {
         let node = self.shuffled_nodes().remove(0);
         self.add(Input::Crash(node.clone()));
         self.add(Input::Restart(node));
     }
 
-    /// What a node sends or gets is late for a while, and overtaken.
+    /// Delays a random node's outgoing or incoming messages, so that they are reordered.
     fn delay(&mut self) {
         let nodes = self.shuffled_nodes();
-        let one = nodes[0].as_str();
-        let other = nodes.get(1).map_or("all", String::as_str);
-        let [from, to] = self.one_of(&[[one, "all"], ["all", one], [one, other]]).map(str::to_owned);
+        let first = nodes[0].as_str();
+        let second = nodes.get(1).map_or("all", String::as_str);
+        let [from, to] = self.one_of(&[[first, "all"], ["all", first], [first, second]]).map(str::to_owned);
         let delay = Duration::from_millis(self.one_of(&[20, 80, 300]));
         self.add(Input::Impair(Impair { from, to, delay, loss: 0.0, duplicate: 0.2 }));
     }
 
-    /// Two nodes do not hear each other, and both hear the rest.
+    /// Cuts the link between two random nodes in both directions. Their other links are unaffected.
     fn cut_link(&mut self) {
-        if let [one, other, ..] = &self.shuffled_nodes()[..] {
-            self.add(Input::Cut(DirectedLink { from: one.clone(), to: other.clone() }));
-            self.add(Input::Cut(DirectedLink { from: other.clone(), to: one.clone() }));
+        if let [first, second, ..] = &self.shuffled_nodes()[..] {
+            self.add(Input::Cut(DirectedLink { from: first.clone(), to: second.clone() }));
+            self.add(Input::Cut(DirectedLink { from: second.clone(), to: first.clone() }));
         }
     }
 
-    /// A node is read from in each of the next round trips: a change of leader leaves a short gap.
+    /// Forces an election at a random node and reads from it during the next round trips, to hit the short window after a leader change.
     fn read_after_timeout(&mut self) {
         let node = self.shuffled_nodes().remove(0);
         self.add(Input::Timeout(node.clone()));
@@ -212,7 +212,7 @@ impl Storm {
         }
     }
 
-    /// A fault of one node that ends after up to 200 message delays, during later turns.
+    /// Adds a fault of one node that ends after up to 200 message delays, overlapping later turns.
     fn temporary_fault(&mut self, begin: fn(String) -> Input, end: fn(String) -> Input) {
         let node = self.shuffled_nodes().remove(0);
         let now = self.now;

@@ -1,4 +1,4 @@
-//! The one interface to anything that the laboratory opens: running, hunting, exploring and sampling futures.
+//! [`LabInput`], the common interface to every laboratory input: running it, searching it randomly or exhaustively, and estimating probabilities.
 
 use super::Exploration;
 use super::builtin::{Builtin, builtins};
@@ -16,18 +16,18 @@ use switchyard_history::{Consistency, Question, Work};
 use switchyard_scenario::Scenario;
 use switchyard_session::{builtin, link};
 
-/// The most futures from one moment.
+/// The maximum number of continuations sampled from one point in a run.
 const SAMPLES_MAX: u32 = 10_000;
-/// A state of real replicas takes kilobytes, where one of a textbook's models takes bytes.
+/// The state limit for exploring real replicas, whose states take kilobytes where a textbook model's take bytes.
 const REPLICA_STATES_MAX: u64 = 3_000_000;
 
-/// An experiment, a scenario of the scheduler, or a history or trace from elsewhere.
+/// An experiment, a scheduler scenario, or an imported history or trace.
 #[derive(Clone, Debug)]
 pub struct LabInput {
     text: String,
     kind: Kind,
     builtin: Option<&'static Builtin>,
-    /// The text and the values that replace some of it. A hunt varies only parameters that this does not name.
+    /// The source text followed by its overrides. A random search varies only the parameters that are not named here.
     fixed_yaml: Option<String>,
     /// Whether an exploration begins where the steps of the schedule end.
     after_steps: bool,
@@ -41,47 +41,47 @@ enum Kind {
 }
 
 impl LabInput {
-    /// Opens the name of a built-in of the laboratory or the playground, a link of either, or the text of a file.
+    /// Opens `text`, which may be the name of a built-in, a link from the laboratory or the playground, or the contents of a file.
     ///
     /// # Errors
-    /// What is wrong with it, and where.
+    /// Returns an error if the input is invalid, with the problem and its location.
     pub fn open(text: &str) -> Result<Self, String> {
         Self::open_with(text, &[])
     }
 
-    /// The same with some values of a scenario replaced. For a ShiViz log, `execution` (from 1) and `pattern` can be set.
+    /// Opens `text` like [`LabInput::open`], applying `overrides` as pairs of path and value. For a ShiViz log, `execution` (from 1) and `pattern` can be set.
     ///
     /// # Errors
-    /// As for [`LabInput::open`].
-    pub fn open_with(text: &str, sets: &[(&str, &str)]) -> Result<Self, String> {
-        let short = text.trim();
-        let name = short.strip_prefix('#').unwrap_or(short);
-        let fixed_yaml = builtins().map(|it| (it.name, it.text)).chain(builtin::SCENARIOS.iter().copied());
-        let text = match fixed_yaml.into_iter().find(|(known, _)| *known == name) {
+    /// Returns an error if the input or an override is invalid, with the problem and its location.
+    pub fn open_with(text: &str, overrides: &[(&str, &str)]) -> Result<Self, String> {
+        let trimmed = text.trim();
+        let name = trimmed.strip_prefix('#').unwrap_or(trimmed);
+        let builtin_files = builtins().map(|builtin| (builtin.name, builtin.text)).chain(builtin::SCENARIOS.iter().copied());
+        let text = match builtin_files.into_iter().find(|(candidate, _)| *candidate == name) {
             Some((_, text)) => text.to_owned(),
-            None => match experiment::from_link(short) {
+            None => match experiment::from_link(trimmed) {
                 Some(text) => text?,
-                None if link::is_link(short) && !short.contains('\n') => {
-                    let link = link::decode(short).map_err(|error| error.0)?;
+                None if link::is_link(trimmed) && !trimmed.contains('\n') => {
+                    let link = link::decode(trimmed).map_err(|error| error.0)?;
                     Scenario { script: [&link.scenario.script, link.inputs()].concat(), ..link.scenario }.to_yaml()
                 }
                 None => text.to_owned(),
             },
         };
         let keys = top_keys(&text);
-        let has = |known: &[&str]| keys.iter().any(|key| known.contains(&key.as_ref()));
+        let has = |wanted: &[&str]| keys.iter().any(|key| wanted.contains(&key.as_ref()));
         let kind = if has(&SYSTEMS) {
-            let sets = sets.iter().map(|&(path, value)| Ok((path_in_experiment(path, &keys)?, value)));
-            let sets = sets.collect::<Result<Vec<_>, String>>()?;
-            Kind::Experiment(Experiment::parse_with(&text, &sets).map_err(|error| error.to_string())?.into())
+            let overrides = overrides.iter().map(|&(path, value)| Ok((path_in_experiment(path, &keys)?, value)));
+            let overrides = overrides.collect::<Result<Vec<_>, String>>()?;
+            Kind::Experiment(Experiment::parse_with(&text, &overrides).map_err(|error| error.to_string())?.into())
         } else if has(&["version", "nodes"]) {
-            Kind::Scenario(Scenario::parse_with(&text, sets).map_err(|error| error.to_string())?.into())
+            Kind::Scenario(Scenario::parse_with(&text, overrides).map_err(|error| error.to_string())?.into())
         } else {
             Kind::Recorded(
-                switchyard_diagram::read_with(&text, &selection(sets)?).map_err(|error| error.to_string())?.into(),
+                switchyard_diagram::read_with(&text, &selection(overrides)?).map_err(|error| error.to_string())?.into(),
             )
         };
-        let replaced = sets.iter().flat_map(|&(path, value)| ["\n", path, ": ", value]);
+        let replaced = overrides.iter().flat_map(|&(path, value)| ["\n", path, ": ", value]);
         let fixed_yaml = (!matches!(kind, Kind::Recorded(_))).then(|| [&*text].into_iter().chain(replaced).collect());
         Ok(Self {
             builtin: builtins().find(|builtin| builtin.text == text),
@@ -92,14 +92,14 @@ impl LabInput {
         })
     }
 
-    /// True for the name of a built-in of the laboratory, one of its links, and the text of an experiment.
+    /// Returns whether `text` is the name of a built-in experiment, a laboratory link, or the source of an experiment.
     pub fn is_experiment(text: &str) -> bool {
         let has_system = |text: &str| top_keys(text).iter().any(|key| SYSTEMS.contains(&key.as_ref()));
         let text = builtins().find(|builtin| builtin.name == text).map_or(text, |builtin| builtin.text);
         experiment::from_link(text.trim()).is_some() || has_system(text)
     }
 
-    /// What it is, and what can be asked.
+    /// Returns a description of the input and of the searches that it supports.
     pub fn about(&self) -> About {
         let head = |title: &str, summary: &str| match self.builtin {
             Some(builtin) => About { title: builtin.title(), summary: builtin.summary(), ..About::default() },
@@ -110,7 +110,7 @@ impl LabInput {
         let text = self.text.clone();
         let link = || to_link(&self.text);
         match &self.kind {
-            Kind::Experiment(it) => About {
+            Kind::Experiment(experiment) => About {
                 text,
                 link: link(),
                 conditions: match self.system() {
@@ -118,47 +118,46 @@ impl LabInput {
                     Some((_, System::Schedule(schedule))) => schedule.conditions(),
                     _ => Vec::new(),
                 },
-                explorable: it.schedule.is_some() || it.model.is_some(),
-                ..head(&it.title, &it.summary)
+                explorable: experiment.schedule.is_some() || experiment.model.is_some(),
+                ..head(&experiment.title, &experiment.summary)
             },
-            Kind::Scenario(it) => About {
+            Kind::Scenario(scenario) => About {
                 text,
-                link: Some(link::encode(it, &[], Time::ZERO, None)),
+                link: Some(link::encode(scenario, &[], Time::ZERO, None)),
                 on_playground: true,
                 conditions: self
                     .builtin
                     .and_then(Builtin::condition)
                     .into_iter()
-                    .chain(script::conditions(it))
+                    .chain(script::conditions(scenario))
                     .collect(),
-                ..head(&it.title, &it.summary)
+                ..head(&scenario.title, &scenario.summary)
             },
             Kind::Recorded(_) => About { text, link: link(), ..About::default() },
         }
     }
 
-    /// What happens in it; `None` for a scenario of the scheduler, which the playground shows.
+    /// Returns the recording of the input's run, or `None` for a scheduler scenario, which the playground shows instead.
     ///
     /// # Errors
-    /// What is wrong with an experiment.
+    /// Returns an error if the experiment is invalid.
     pub fn recording(&self) -> Result<Option<Recording>, String> {
         Ok(match &self.kind {
-            Kind::Experiment(it) => Some(as_checked(match it.system().map_err(|problem| problem.message)? {
-                System::Store(store) => store.run(it.seed),
+            Kind::Experiment(experiment) => Some(as_checked(match experiment.system().map_err(|problem| problem.message)? {
+                System::Store(store) => store.run(experiment.seed),
                 System::Schedule(schedule) => schedule.recording(),
                 System::Model(model) => model.recording(),
-                System::Threat(threat) => threat.run(it.seed),
+                System::Threat(threat) => threat.run(experiment.seed),
             })),
             Kind::Scenario(_) => None,
             Kind::Recorded(recording) => Some((**recording).clone()),
         })
     }
 
-    /// Tries `seeds` in their order until `condition` holds in a run, and shrinks that run. `progress` hears how many were
-    /// tried, and cancels by answering false. Later seeds vary the parameters of a protocol that the text does not name.
+    /// Tries `seeds` in order until `condition` holds in a run, and shrinks that run. `progress` receives the number of seeds tried, and returns false to cancel. Later seeds vary the protocol parameters that the source text does not name.
     ///
     /// # Errors
-    /// What is wrong with the condition, or that there is nothing to hunt in.
+    /// Returns an error if `condition` is invalid or the input cannot be searched.
     pub fn hunt(
         &self,
         condition: &str,
@@ -167,11 +166,11 @@ impl LabInput {
     ) -> Result<Option<Counterexample>, String> {
         let target = match (&self.kind, self.system()) {
             (Kind::Scenario(scenario), _) => Target::World(scenario),
-            (_, Some((it, System::Schedule(schedule)))) => Target::Schedule(it, schedule),
-            (_, Some((it, System::Store(store)))) => {
+            (_, Some((experiment, System::Schedule(schedule)))) => Target::Schedule(experiment, schedule),
+            (_, Some((experiment, System::Store(store)))) => {
                 return Ok(store.hunt(condition, seeds, progress)?.map(|found| {
                     let store::Counterexample { found_at, seed, store, steps_before, steps, storyboard } = found;
-                    let text = Experiment { seed, store: Some(store), ..it.empty_copy() }.to_yaml();
+                    let text = Experiment { seed, store: Some(store), ..experiment.empty_copy() }.to_yaml();
                     let link = to_link(&text).unwrap_or_default();
                     Counterexample { seed: found_at, steps_before, steps, text, link, on_playground: false, storyboard }
                 }));
@@ -181,14 +180,14 @@ impl LabInput {
         Hunt::new(target, condition, self.fixed_yaml.as_deref())?.run(seeds, progress)
     }
 
-    /// The settings of a scenario that have no effect; none for any other subject.
+    /// Returns notes on a scenario's settings that have no effect. Other inputs have no notes.
     pub fn notes(&self) -> Vec<switchyard_scenario::Note> {
         if let Kind::Scenario(scenario) = &self.kind { scenario.notes() } else { Vec::new() }
     }
 
-    /// The same, for a hunt that changes none of the protocol's parameters.
+    /// Prevents [`LabInput::hunt`] from varying the protocol's parameters.
     #[must_use]
-    pub fn as_given(self) -> Self {
+    /*>>with_fixed_parameters*/ pub fn as_given(self) -> Self {
         Self { fixed_yaml: None, ..self }
     }
 
@@ -198,7 +197,7 @@ impl LabInput {
         Self { after_steps: true, ..self }
     }
 
-    /// What a hunt that finds nothing has not looked at.
+    /// Returns caveats about the cases that an unsuccessful random search did not cover.
     pub fn blind_spots(&self) -> Vec<Text> {
         match (&self.kind, self.system()) {
             (Kind::Scenario(scenario), _) => {
@@ -208,46 +207,46 @@ impl LabInput {
                 });
                 clocks.into_iter().collect()
             }
-            (_, Some((_, System::Schedule(it)))) if protocol_params::reads_locally(&it.control) => {
+            (_, Some((_, System::Schedule(schedule)))) if protocol_params::reads_locally(&schedule.control) => {
                 vec![protocol_params::local_reads_text()]
             }
             _ => Vec::new(),
         }
     }
 
-    /// Visits every order of steps within `limits`. `progress` cancels by answering false.
+    /// Visits every interleaving of steps within `limits`. `progress` returns false to cancel.
     ///
     /// # Errors
-    /// That it has no steps to choose from.
+    /// Returns an error if the input is neither a schedule nor a model, or if [`LabInput::after_steps`] was used on a model.
     pub fn explore(&self, limits: &Limits, progress: &mut dyn FnMut(Progress) -> bool) -> Result<Exploration, String> {
         match self.system() {
             Some((_, System::Model(_))) if self.after_steps => {
                 Err("only a schedule can be explored after its steps: a model begins at its start".to_owned())
             }
-            Some((it, System::Model(model))) => {
+            Some((experiment, System::Model(model))) => {
                 Ok(model
-                    .explore(limits, progress, |model| Experiment { model: Some(model), ..it.empty_copy() }.to_yaml()))
+                    .explore(limits, progress, |model| Experiment { model: Some(model), ..experiment.empty_copy() }.to_yaml()))
             }
-            Some((it, System::Schedule(schedule))) => {
+            Some((experiment, System::Schedule(schedule))) => {
                 let space = schedule.state_space(if self.after_steps { &schedule.steps } else { &[] })?;
                 let report =
                     space.explore(&Limits { states: limits.states.min(REPLICA_STATES_MAX), ..*limits }, progress);
-                Ok(exploration(report, space.names(), |steps| it.with_steps(steps).to_yaml()))
+                Ok(exploration(report, space.names(), |steps| experiment.with_steps(steps).to_yaml()))
             }
             _ => Err("only a schedule or a model has steps to choose from".to_owned()),
         }
     }
 
-    /// For moments before `condition` first holds: in how many of `samples` other futures it comes to hold, too.
+    /// Estimates the probability of `condition` at points before it first holds, by counting how many of `samples` random continuations also reach it.
     ///
     /// # Errors
-    /// What is wrong with the condition, or that it does not hold in this run.
+    /// Returns an error if `condition` is invalid or does not hold in this run, or if the input cannot be searched.
     pub fn futures(&self, condition: &str, samples: u32) -> Result<(Vec<Chance>, Scale), String> {
         let samples = samples.clamp(1, SAMPLES_MAX);
         match (&self.kind, self.system()) {
             (Kind::Scenario(scenario), _) => Ok((script::futures(scenario, condition, samples)?, Scale::Microseconds)),
-            (_, Some((it, System::Store(store)))) => {
-                Ok((store.futures(it.seed, condition, samples)?, Scale::Microseconds))
+            (_, Some((experiment, System::Store(store)))) => {
+                Ok((store.futures(experiment.seed, condition, samples)?, Scale::Microseconds))
             }
             (_, Some((_, System::Schedule(schedule)))) => Ok((schedule.futures(condition, samples)?, Scale::Steps)),
             _ => Err(NOT_SEARCHABLE.to_owned()),
@@ -262,7 +261,7 @@ impl LabInput {
     /// Returns a schedule of Raft as lines of JSON for etcd's TLA+ trace specification.
     ///
     /// # Errors
-    /// The input is not a schedule of Raft.
+    /// Returns an error if the input is not a Raft schedule.
     pub fn try_etcd_trace(&self) -> Result<crate::EtcdTrace, String> {
         match (&self.kind, self.system()) {
             (_, Some((_, System::Schedule(schedule)))) if schedule.control.key() == "raft" => Ok(schedule.etcd_trace()),
@@ -277,7 +276,7 @@ impl LabInput {
     }
 }
 
-/// An experiment has its `until` within its system.
+/// Resolves an override's path. An experiment's `until` is nested under its `store` or `threat` key.
 fn path_in_experiment<'p>(path: &'p str, keys: &[String]) -> Result<&'p str, String> {
     let has = |system: &str| keys.iter().any(|key| key == system);
     match path {
@@ -288,16 +287,16 @@ fn path_in_experiment<'p>(path: &'p str, keys: &[String]) -> Result<&'p str, Str
     }
 }
 
-fn selection(sets: &[(&str, &str)]) -> Result<Selection, String> {
+fn selection(overrides: &[(&str, &str)]) -> Result<Selection, String> {
     let mut selection = Selection::default();
-    let value = |key| sets.iter().rfind(|set| set.0 == key).map(|set| set.1);
+    let value = |key| overrides.iter().rfind(|entry| entry.0 == key).map(|entry| entry.1);
     selection.pattern = value("pattern").map(str::to_owned);
     let number = value("execution").map_or(Some(0), |number| number.parse::<usize>().ok()?.checked_sub(1));
     selection.execution = number.ok_or("execution: expected a number from 1")?;
     Ok(selection)
 }
 
-/// An experiment is checked even where it has no history. A question distinguishes it from a trace, which is not.
+/// Marks a recording without a history as checked, by giving it a `question`. This distinguishes an experiment from an imported trace, which is not checked.
 fn as_checked(mut recording: Recording) -> Recording {
     if recording.history.is_none() {
         let question =

@@ -1,8 +1,6 @@
 //! A small scheduler under attack, after D. Dolev and A. Yao, "On the Security of Public Key Protocols" (1983).
 //!
-//! Messages are symbolic terms, and cryptography is perfect: a term opens only with its key. The attacker learns by the
-//! rules in `knowledge`, sends only what it can derive, and never reads a switch; the receivers' checks decide.
-//! The manual has the file format and what is simplified.
+//! Messages are symbolic terms, and cryptography is perfect: a term can be decrypted only with its key. The attacker learns by the rules in `knowledge`, sends only what it can derive, and never inspects which defences are enabled; the receivers' checks decide the outcome. The manual describes the file format and the simplifications.
 
 mod script;
 mod check;
@@ -39,10 +37,10 @@ pub struct Threat {
     /// The length of the run. Default 1 s.
     #[serde(skip_serializing_if = "is_millis::<1000>")]
     pub until: Duration,
-    /// The least delay of a link; the seed adds up to a fifth to each. Default 20 ms.
+    /// The minimum delay of a link. Each link adds a random amount of up to a fifth. Default 20 ms.
     #[serde(skip_serializing_if = "is_millis::<20>")]
     pub latency: Duration,
-    /// Those that send commands.
+    /// The clients, which send commands.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub clients: Vec<Client>,
     /// The number of control nodes, `n1`, `n2` and so on, which run Raft. Default 1.
@@ -54,22 +52,22 @@ pub struct Threat {
     /// The defences that are on.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub defences: BTreeSet<Defence>,
-    /// How long a node's certificate is valid. Default 60 s.
+    /// The lifetime of a node's certificate. Default 60 s.
     #[serde(skip_serializing_if = "is_millis::<60_000>")]
     pub certificate_lifetime: Duration,
-    /// How long a client's token is valid. Default 60 s.
+    /// The lifetime of a client's token. Default 60 s.
     #[serde(skip_serializing_if = "is_millis::<60_000>")]
     pub token_lifetime: Duration,
-    /// The most unfinished tasks of one client under [`Defence::Quotas`]. Default 1.
+    /// The maximum number of unfinished tasks per client under [`Defence::Quotas`]. Default 1.
     #[serde(skip_serializing_if = "is::<1>")]
     pub quota: u8,
-    /// How soon a submitted task has to start. Default 500 ms.
+    /// The time within which a submitted task must start. Default 500 ms.
     #[serde(skip_serializing_if = "is_millis::<500>")]
     pub patience: Duration,
-    /// What clients and nodes do.
+    /// The scripted actions of clients and nodes.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub script: Vec<Step>,
-    /// The threat model, and the attempts.
+    /// The attacker's capabilities and attacks.
     #[serde(skip_serializing_if = "is_default")]
     pub attacker: Attacker,
 }
@@ -78,14 +76,14 @@ pub struct Threat {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Client {
-    /// Its name.
+    /// The client's name.
     pub name: String,
-    /// What it may do under [`Defence::Roles`].
+    /// The client's permissions under [`Defence::Roles`].
     #[serde(default, skip_serializing_if = "is_default")]
     pub role: Role,
 }
 
-/// Each role may do what those before it may.
+/// A client's permission level. Each role includes the permissions of the preceding ones.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Role {
@@ -98,7 +96,7 @@ pub enum Role {
     Admin,
 }
 
-/// A switch.
+/// A security mechanism that can be enabled or disabled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Defence {
@@ -114,15 +112,14 @@ pub enum Defence {
     Roles,
     /// A client has a limited number of unfinished tasks.
     Quotas,
-    /// A client signs each command with its sequence number, and a number counts once.
+    /// A client signs each command with its sequence number, and each number is accepted only once.
     Signatures,
     /// The audit log is a hash chain whose head an auditor keeps.
     AuditChain,
 }
 
 impl Threat {
-    /// One run. Its facts say what the attacker knows and has done, and which switches would change the outcome.
-    /// A scenario that does not pass [`Self::check`] records nothing.
+    /// Runs the scenario. The recording's `facts` list what the attacker knows and has done, and which defences would change the outcome if toggled. A scenario that fails [`Self::check`] gives an empty recording.
     pub fn run(&self, seed: u64) -> Recording {
         self.check().map_or_else(|_| Recording::default(), |()| report::compare_defences(self, seed))
     }
@@ -131,14 +128,14 @@ impl Threat {
         self.defences.contains(&defence)
     }
 
-    /// The same scenario with one switch the other way.
+    /// Returns a copy of the scenario with `defence` toggled.
     fn with_toggled(&self, defence: Defence) -> Self {
         Self { defences: &self.defences ^ &BTreeSet::from([defence]), ..self.clone() }
     }
 
-    /// Clients, control nodes and workers, in the order of their lanes. The attacker's lane follows.
+    /// Returns the names of the clients, control nodes and workers. An index into this list is called a lane; the attacker's lane comes last.
     fn names(&self) -> Vec<String> {
-        let numbered = |letter, count| (1..=count).map(move |number| format!("{letter}{number}"));
+        let numbered = |prefix, count| (1..=count).map(move |number| format!("{prefix}{number}"));
         let clients = self.clients.iter().map(|client| client.name.clone());
         clients.chain(numbered('n', self.control_nodes)).chain(numbered('w', self.workers)).collect()
     }
@@ -176,7 +173,7 @@ impl Default for Threat {
 }
 
 impl Defence {
-    /// All of them.
+    /// All defences.
     pub const ALL: [Self; 8] = [
         Self::Encryption,
         Self::Certificates,
@@ -188,7 +185,7 @@ impl Defence {
         Self::AuditChain,
     ];
 
-    /// Its name within a sentence.
+    /// Returns the defence's name for use within a sentence.
     pub fn title(self) -> Text {
         match self {
             Self::Encryption => text!("encryption", "链路加密"),
@@ -203,6 +200,7 @@ impl Defence {
     }
 }
 
+/// Returns whether `value` equals `DEFAULT`, for `skip_serializing_if`.
 fn is<const DEFAULT: u8>(value: &u8) -> bool {
     *value == DEFAULT
 }

@@ -9,11 +9,11 @@ use super::walk::{choose, replay};
 use switchyard_base::rng::Rng;
 use switchyard_consensus::ReplicaSet;
 
-/// The length of a walk. With the steps of a probe, it must fit into a schedule.
+/// The maximum length of a walk. Together with the steps from `probe_stale_read`, it must fit into a schedule.
 const STEPS_MAX: usize = 150;
-/// The least number of steps from one episode to the next. The most is twice that.
+/// The minimum number of steps from one episode to the next. The actual number is below twice this.
 const EPISODE_STEPS: usize = 16;
-/// The most election timeouts that a message is held back for.
+/// The maximum number of election timeouts for which a message is held back.
 const HELD_TIMEOUTS_MAX: u64 = 4;
 
 /// The weights that a walk can give to each kind of step, in the order of [`Step::verb_index`].
@@ -99,7 +99,7 @@ struct Delays {
 
 impl Delays {
     fn stall_links(&mut self, all: ReplicaSet, rng: &mut Rng) {
-        let pairs = all.iter().flat_map(|high| all.iter().take(high.index()).map(move |low| [low, high]));
+        let pairs = all.iter().flat_map(|second| all.iter().take(second.index()).map(move |first| [first, second]));
         self.stalled = pairs.filter(|_| rng.below(4) == 0).map(ReplicaSet::from_iter).collect();
     }
 

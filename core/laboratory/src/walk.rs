@@ -6,8 +6,7 @@ use super::shrink::shrink;
 use switchyard_base::rng::Rng;
 use switchyard_consensus::ReplicaSet;
 
-/// The weights that a walk can give to each kind of step, in the order of [`Step::verb_index`]. Each walk has its own, so that some
-/// leave out what would undo the others' work (Groce and others, "Swarm Testing", 2012).
+/// The weights that a walk can give to each kind of step, in the order of [`Step::verb_index`]. Each walk draws one weight per row, so that some walks omit the steps that would undo the effect of other steps (Groce and others, "Swarm Testing", 2012).
 const WEIGHTS: [[u64; 4]; Step::VERB_COUNT] = [
     [2, 4, 4, 8],
     [0, 0, 0, 1],
@@ -23,49 +22,49 @@ const WEIGHTS: [[u64; 4]; Step::VERB_COUNT] = [
     [0, 0, 3, 8],
 ];
 
-/// Up to `length` steps from `replicas`, if `condition` holds after the last.
+/// Takes up to `length` random steps from `replicas`, and returns them as soon as `condition` holds.
 pub(super) fn walk(mut replicas: Replicas, condition: &Condition, length: usize, rng: &mut Rng) -> Option<Vec<Step>> {
     let weights = WEIGHTS.map(|choices| choices[rng.below(4) as usize]);
-    let freshness = [0, 6, 9][rng.below(3) as usize];
+    let prefer_recent_tenths = [0, 6, 9][rng.below(3) as usize];
     let mut steps = Vec::new();
-    let mut open = Vec::new();
+    let mut enabled = Vec::new();
     while !replicas.meets(condition) {
         if steps.len() == length || replicas.violation.is_some() {
             return None;
         }
-        open.clear();
-        replicas.enabled_steps(&mut open);
-        let mut picks: Vec<_> = replicas.deliverable().collect();
-        // Most mistakes need a conversation to go on: the latest messages are preferred.
-        if rng.below(10) < freshness {
-            let latest = picks.iter().map(|(serial, _)| *serial).max().unwrap_or_default();
-            picks.retain(|(serial, _)| latest - serial < replicas.replica_set().len());
-            open.retain(|step| !matches!(step, Step::Deliver(it) | Step::Duplicate(it) if picks.iter().all(|(_, pick)| pick != it)));
+        enabled.clear();
+        replicas.enabled_steps(&mut enabled);
+        let mut messages: Vec<_> = replicas.deliverable().collect();
+        // Most bugs need an exchange of messages to continue, so prefer the latest messages.
+        if rng.below(10) < prefer_recent_tenths {
+            let latest = messages.iter().map(|(serial, _)| *serial).max().unwrap_or_default();
+            messages.retain(|(serial, _)| latest - serial < replicas.replica_set().len());
+            enabled.retain(|step| !matches!(step, Step::Deliver(target) | Step::Duplicate(target) if messages.iter().all(|(_, message)| message != target)));
         }
-        for (_, pick) in picks {
-            let company = replicas.replica_set().iter().filter(|_| rng.below(4) == 0);
-            let talk = Step::Talk(company.chain([pick.from, pick.to]).collect());
-            open.extend([talk, Step::Drop(pick.from, pick.to), Step::Exchange(pick)]);
+        for (_, message) in messages {
+            let extra_replicas = replicas.replica_set().iter().filter(|_| rng.below(4) == 0);
+            let talk = Step::Talk(extra_replicas.chain([message.from, message.to]).collect());
+            enabled.extend([talk, Step::Drop(message.from, message.to), Step::Exchange(message)]);
         }
-        let step = choose(&open, &weights, rng)?.clone();
+        let step = choose(&enabled, &weights, rng)?.clone();
         replicas.take_step(&step);
         steps.push(step);
     }
     Some(steps)
 }
 
-/// First a kind by its weight, then one of its steps.
-pub(super) fn choose<'a>(open: &'a [Step], weights: &[u64; Step::VERB_COUNT], rng: &mut Rng) -> Option<&'a Step> {
+/// Chooses a kind of step by weight, and then one enabled step of that kind uniformly.
+pub(super) fn choose<'a>(enabled: &'a [Step], weights: &[u64; Step::VERB_COUNT], rng: &mut Rng) -> Option<&'a Step> {
     let mut counts = [0; Step::VERB_COUNT];
-    open.iter().for_each(|step| counts[step.verb_index()] += 1);
+    enabled.iter().for_each(|step| counts[step.verb_index()] += 1);
     let weight = |verb: usize| if counts[verb] > 0 { weights[verb] } else { 0 };
     let mut ticket = rng.below((0..Step::VERB_COUNT).map(weight).sum::<u64>().max(1));
     let verb =
         (0..Step::VERB_COUNT).find(|verb| ticket.checked_sub(weight(*verb)).map(|rest| ticket = rest).is_none())?;
-    open.iter().filter(|step| step.verb_index() == verb).nth(rng.below(counts[verb]) as usize)
+    enabled.iter().filter(|step| step.verb_index() == verb).nth(rng.below(counts[verb]) as usize)
 }
 
-/// The replicas after as many of `steps` as it takes for `condition` to hold, and how many that are.
+/// Replays `steps` until `condition` holds. Returns the resulting replicas and the number of steps used, or `None` if it never holds.
 pub(super) fn replay(start: &Replicas, steps: &[Step], condition: &Condition) -> Option<(Replicas, usize)> {
     let mut replicas = start.clone();
     let mut rest = steps.iter();
@@ -75,18 +74,18 @@ pub(super) fn replay(start: &Replicas, steps: &[Step], condition: &Condition) ->
     Some((replicas, steps.len() - rest.len()))
 }
 
-/// Leaves steps out, and puts one `talk` in the place of two steps, for as long as `condition` is still reached.
+/// Removes steps, and replaces pairs of steps by one `Step::Talk`, for as long as `condition` is still reached.
 pub(super) fn shorten(start: &Replicas, mut steps: Vec<Step>, condition: &Condition) -> Vec<Step> {
     let mut holds = |steps: &[Step]| replay(start, steps, condition).is_some();
     let groups = groups(start.replica_set());
     loop {
         steps = shrink(steps, &mut holds);
-        let pairs = (0..steps.len()).flat_map(|one| (one + 1..steps.len().min(one + 4)).map(move |other| (one, other)));
+        let pairs = (0..steps.len()).flat_map(|first| (first + 1..steps.len().min(first + 4)).map(move |second| (first, second)));
         let mut merged =
             pairs.flat_map(|pair| groups.iter().map(move |group| (pair, *group))).flat_map(|(pair, group)| {
-                [pair, (pair.1, pair.0)].map(|(kept, removed)| {
+                [pair, (pair.1, pair.0)].map(|(replaced, removed)| {
                     let mut merged = steps.clone();
-                    merged[kept] = Step::Talk(group);
+                    merged[replaced] = Step::Talk(group);
                     merged.remove(removed);
                     merged
                 })
@@ -98,7 +97,7 @@ pub(super) fn shorten(start: &Replicas, mut steps: Vec<Step>, condition: &Condit
     }
 }
 
-/// All pairs and triples, the pairs first.
+/// Returns all pairs of replicas, followed by all triples.
 fn groups(all: ReplicaSet) -> Vec<ReplicaSet> {
     let larger = |group: ReplicaSet| {
         let highest = group.iter().last();

@@ -1,7 +1,6 @@
 //! Draws a protocol's parameters from wide ranges, to try its optional features in combination.
 //!
-//! [`super::protocol_params::vary`] mostly switches features off, which exposes a deliberate mistake sooner. This draw mostly
-//! leaves them on, because a bug in a feature cannot show without it.
+//! [`super::protocol_params::vary`] mostly switches features off, which exposes an injected bug sooner. This module mostly leaves them on, because a bug in a feature cannot appear while the feature is off.
 
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Param, ParamKind, Value};
@@ -29,10 +28,10 @@ const VALUES: [(&str, &[u32]); 14] = [
     ("trailing_entries", &[1, 3]),
 ];
 
-/// Returns `given` with random values for some of its free parameters. A value that conflicts with the others is left out.
-pub(super) fn draw(given: &ControlPolicy, is_free: impl Fn(&str) -> bool, rng: &mut Rng) -> ControlPolicy {
-    let mut control = given.clone();
-    for param in given.entry().params.iter().filter(|param| is_free(param.key)) {
+/// Returns `original` with random values for some of the parameters that `can_vary` allows. A value that conflicts with the others is skipped.
+pub(super) fn draw(original: &ControlPolicy, can_vary: impl Fn(&str) -> bool, rng: &mut Rng) -> ControlPolicy {
+    let mut control = original.clone();
+    for param in original.entry().params.iter().filter(|param| can_vary(param.key)) {
         let Some(value) = draw_value(param, rng) else { continue };
         let mut changed = control.clone();
         if changed.set(param.key, value).is_ok() && changed.build().check().is_ok() {
@@ -42,7 +41,7 @@ pub(super) fn draw(given: &ControlPolicy, is_free: impl Fn(&str) -> bool, rng: &
     control
 }
 
-/// Returns `None` if the parameter is to keep its value.
+/// Returns a random value for `param`, or `None` if it should keep its value.
 fn draw_value(param: &Param, rng: &mut Rng) -> Option<Value> {
     if let ("reads", ParamKind::Choice { options, .. }) = (param.key, param.kind) {
         // Local reads promise nothing, so there would be nothing to check.

@@ -1,19 +1,17 @@
 //! The workbench: network, clients and faults for nodes that speak the protocol of Maelstrom.
 //!
-//! A [`Test`] and a seed give a [`Script`] of operations and faults. [`Test::run`] plays it to [`Nodes`], and [`Run::judge`] has
-//! the history checked. No process, file or wall clock is known here: the nodes say how time passes, so one host serves both
-//! virtual and real time.
+//! A [`Test`] and a seed determine a [`Script`] of operations and faults. [`Test::run`] runs it against [`Nodes`], and [`Run::judge`] checks the history. This module uses no processes, files or wall clock: the `Nodes` implementation controls how time passes, so one event loop serves both virtual and real time.
 //!
-//! The modules in the order of import:
+//! The modules, in dependency order:
 //!
 //! | module | what it is |
 //! | --- | --- |
-//! | `nodes` | the trait behind which the nodes are |
-//! | `topology`, `settings`, `challenge` | who is told of which neighbours; a test; the tests of Gossip Glomers |
+//! | `nodes` | the interface to the nodes under test |
+//! | `topology`, `settings`, `challenge` | each node's suggested neighbours; a test's settings; the tests of Gossip Glomers |
 //! | `generator`, `nemesis`, `script` | the operations of a run; its faults; both together |
 //! | `services` | the key-value stores and the timestamp oracle |
-//! | `journal`, `run` | every message of a run with its fate; all that a run leaves |
-//! | `answers` | the form that each answer must have |
+//! | `journal`, `run` | every message of a run with its delivery outcome; the results of a run |
+//! | `answers` | the validation of replies |
 //! | `host`, `network`, `faults`, `clients`, `consumer` | the event loop, and its handlers |
 //! | `carriers`, `hints`, `verdict`, `recording` | the messages that carried a lost value; likely mistakes; the verdict in sentences; the diagram |
 //! | `shrink` | the smallest script that fails for the same reason |
@@ -55,7 +53,7 @@ pub use verdict::{FailureReason, Verdict};
 use switchyard_base::clock::Time;
 use switchyard_text::count;
 
-/// A moment in a sentence, to the millisecond.
+/// Formats `time` in seconds, truncated to the millisecond.
 fn format_seconds(time: Time) -> String {
     format!("{} s", (time.0 / 1_000) as f64 / 1_000.0)
 }

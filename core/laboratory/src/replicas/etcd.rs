@@ -28,7 +28,7 @@ pub struct EtcdTrace {
     pub warning: Option<String>,
 }
 
-/// Returns the trace of `steps`. `replicas` must keep their events.
+/// Returns the trace of `steps`. `replicas` must have event recording enabled.
 pub(crate) fn etcd_trace(mut replicas: Replicas, steps: &[Step]) -> EtcdTrace {
     let mut warning = None;
     let voters = replicas.membership.voters;
@@ -111,16 +111,16 @@ impl Tracer {
                     self.nodes[id.index()].state.role = Role::Follower;
                     self.emit(id, Action::Local("InitState"));
                 }
-                Event::Changed(id, before, now, vote) if self.voters.contains(id) => {
-                    if now.term > before.term && now.role == Role::Follower && !is_received {
+                Event::Changed(id, before, after, vote) if self.voters.contains(id) => {
+                    if after.term > before.term && after.role == Role::Follower && !is_received {
                         warning = Some(format!(
                             "{} learns of term {} from a pre-vote, a read or a learner, which etcd's specification cannot \
                              express: drop that message, or deliver a request_vote or an append of that term first",
                             replica_name(id),
-                            now.term
+                            after.term
                         ));
                     }
-                    self.on_status_change(id, now, vote);
+                    self.on_status_change(id, after, vote);
                 }
                 _ => {}
             }
@@ -176,27 +176,27 @@ impl Tracer {
         true
     }
 
-    /// One handler is several actions of the specification, and each line has the state that its action leaves.
-    fn on_status_change(&mut self, id: ReplicaId, now: Status, vote: Option<ReplicaId>) {
+    /// Writes the lines for a status change. One handler corresponds to several actions of the specification, and each line has the state after its action.
+    fn on_status_change(&mut self, id: ReplicaId, after: Status, vote: Option<ReplicaId>) {
         let before = self.nodes[id.index()].state;
-        let role = if now.role == Role::PreCandidate { Role::Follower } else { now.role };
-        let state = State { role, term: now.term, vote, ..before };
-        let is_new_term = now.term != before.term;
+        let role = if after.role == Role::PreCandidate { Role::Follower } else { after.role };
+        let state = State { role, term: after.term, vote, ..before };
+        let is_new_term = after.term != before.term;
         if role == Role::Follower && (is_new_term || before.role != role) {
             self.change(id, "BecomeFollower", State { vote: vote.filter(|_| !is_new_term), ..state });
         } else if is_new_term {
             self.change(id, "BecomeCandidate", State { role: Role::Candidate, ..state });
-            self.send_to_itself(Message::new(Kind::VoteResponse, id, id, now.term));
+            self.send_to_itself(Message::new(Kind::VoteResponse, id, id, after.term));
         }
         if role == Role::Leader && before.role != role {
             self.nodes[id.index()].match_index.fill(Index::ZERO);
             self.change(id, "BecomeLeader", state);
         }
-        while role == Role::Leader && self.nodes[id.index()].state.last < now.last {
+        while role == Role::Leader && self.nodes[id.index()].state.last < after.last {
             self.replicate(id);
         }
-        self.nodes[id.index()].state = State { last: now.last, commit: now.commit.max(before.commit), ..state };
-        if role == Role::Leader && now.commit > before.commit {
+        self.nodes[id.index()].state = State { last: after.last, commit: after.commit.max(before.commit), ..state };
+        if role == Role::Leader && after.commit > before.commit {
             self.emit(id, Action::Local("Commit"));
         }
     }
@@ -226,7 +226,7 @@ impl Tracer {
 }
 
 impl Node {
-    /// Returns true if only leader stickiness, which the specification lacks, explains this response to a vote request.
+    /// Returns whether only leader stickiness, which the specification lacks, explains this response to a vote request.
     fn is_sticky(&self, request: &Message, response: &Message) -> bool {
         let last_entry = (self.log.last().copied().unwrap_or_default(), self.state.last);
         let could_vote = request.term == self.state.term

@@ -1,4 +1,4 @@
-//! The facts that predicates can read from replicas under chosen steps: roles, terms, logs and commits.
+//! Exposes the roles, terms, logs and commit indexes of `Replicas` to predicates.
 
 use super::Replicas;
 use crate::condition::Condition;
@@ -8,18 +8,18 @@ use switchyard_trace::predicate::{Facts, Gauge, Names, NodeGroup, NodeState, Tas
 impl Replicas {
     pub fn names(&self) -> Names<'static> {
         let control = self.replica_set().iter().map(super::step::replica_name).collect();
-        let figures =
+        let check_metric =
             Box::new(|_: &str| Err("a schedule has no metrics: ask about roles, term of, log of or commit of".into()));
-        Names { workers: Vec::new(), control, tasks: Vec::new(), figures: Some(figures) }
+        Names { workers: Vec::new(), control, tasks: Vec::new(), figures: Some(check_metric) }
     }
 
     pub fn meets(&self, condition: &Condition) -> bool {
-        condition.holds(self.violation.map(|(promise, _)| promise), |sentence| sentence.holds(self, self.last_events))
+        condition.holds(self.violation.map(|(guarantee, _)| guarantee), |predicate| predicate.holds(self, self.last_events))
     }
 
     fn status(&self, name: &str) -> Option<Status> {
-        let place = name.strip_prefix('n')?.parse::<usize>().ok()?.checked_sub(1)?;
-        Some(self.nodes.get(place)?.replica.status())
+        let index = name.strip_prefix('n')?.parse::<usize>().ok()?.checked_sub(1)?;
+        Some(self.nodes.get(index)?.replica.status())
     }
 }
 
@@ -46,8 +46,8 @@ impl Facts for Replicas {
         0
     }
 
-    fn count(&self, who: NodeGroup, state: Option<NodeState>) -> u64 {
-        let nodes = self.nodes.iter().filter(|_| who == NodeGroup::Control);
+    fn count(&self, group: NodeGroup, state: Option<NodeState>) -> u64 {
+        let nodes = self.nodes.iter().filter(|_| group == NodeGroup::Control);
         nodes.filter(|node| state.is_none_or(|state| is_in_state(node.replica.status(), state))).count() as u64
     }
 

@@ -53,7 +53,7 @@ impl LeaseClock {
         }
     }
 
-    /// Forgets the timers that match.
+    /// Removes the timers for which `matches` returns true.
     pub fn cancel(&mut self, matches: impl Fn(TimerId) -> bool) {
         self.leases.retain(|lease| !matches(lease.timer));
         for lease in &mut self.leases {

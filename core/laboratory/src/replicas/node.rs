@@ -15,7 +15,7 @@ use switchyard_trace::predicate::EventCategory;
 
 type Replica = AnyReplica<u8, Register>;
 
-/// The state machine: the last number written, and its place in the log.
+/// The state machine: the last value written, and its log index.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Register {
     value: u8,
@@ -26,17 +26,18 @@ pub(super) struct Register {
 pub(super) struct Node {
     pub replica: Replica,
     storage: AnyStorage<u8, Register>,
-    /// Ascending.
+    /// The pending timers, sorted.
     pub timers: Vec<AnyTimer>,
     register: Register,
-    /// What its clients wait for. A read has the place of the latest write that was known when it began.
+    /// The values of the writes that clients are waiting for.
     pub pending_writes: Vec<u8>,
+    /// The unanswered reads, each with the log index of the latest write that any client had observed when it began.
     pub pending_reads: Vec<(RequestId, Index)>,
 }
 
 impl Node {
     pub fn timers(&self, alarm: Alarm) -> impl Iterator<Item = AnyTimer> {
-        // Released schedules count Raft's leases among the numbered timers of the step `timer`.
+        // Schedule files of earlier releases count Raft's leases among the numbered timers of the `timer` step.
         let kind = |timer: &AnyTimer| match timer {
             AnyTimer::Raft(raft::Timer::Lease(_)) => Alarm::Other,
             _ => timer.alarm(),
@@ -46,7 +47,7 @@ impl Node {
 }
 
 impl Replicas {
-    /// Starts the next replica, or starts one again from its disk.
+    /// Starts a new replica, or restarts an existing one from its disk.
     pub(super) fn start(&mut self, id: ReplicaId) {
         if let Some(clock) = &mut self.lease_clock {
             clock.cancel(|(owner, _)| owner == id);
@@ -106,9 +107,9 @@ impl Replicas {
                 }
                 Effect::CancelTimer(timer) => self.cancel_timer(id, timer),
                 Effect::Apply { first, entries } => {
-                    for (place, entry) in entries.iter().enumerate() {
+                    for (offset, entry) in entries.iter().enumerate() {
                         if let Some(&command) = entry.command() {
-                            self.apply(id, Register { value: command, index: first.plus(place) });
+                            self.apply(id, Register { value: command, index: first.plus(offset) });
                         }
                     }
                 }
@@ -149,8 +150,8 @@ impl Replicas {
     fn apply(&mut self, id: ReplicaId, register: Register) {
         let node = Arc::make_mut(&mut self.nodes[id.index()]);
         node.register = register;
-        if let Some(place) = node.pending_writes.iter().position(|value| *value == register.value) {
-            node.pending_writes.remove(place);
+        if let Some(position) = node.pending_writes.iter().position(|value| *value == register.value) {
+            node.pending_writes.remove(position);
             self.read_floor = self.read_floor.max(register.index);
             self.record_event(Event::WriteAnswered(register.value));
         }
@@ -158,8 +159,8 @@ impl Replicas {
 
     fn answer_read(&mut self, id: ReplicaId, request: RequestId, served: bool) {
         let node = Arc::make_mut(&mut self.nodes[id.index()]);
-        let Some(place) = node.pending_reads.iter().position(|(waiting, _)| *waiting == request) else { return };
-        let (_, floor) = node.pending_reads.remove(place);
+        let Some(position) = node.pending_reads.iter().position(|(waiting, _)| *waiting == request) else { return };
+        let (_, floor) = node.pending_reads.remove(position);
         let Register { value, index } = node.register;
         self.record_event(Event::ReadAnswered(request, served.then_some(value)));
         if served {
@@ -172,33 +173,33 @@ impl Replicas {
 
     fn observe(&mut self, id: ReplicaId, before: Status) {
         let replica = &self.nodes[id.index()].replica;
-        let now = replica.status();
-        let has_leaders = replica.has_one_past();
+        let after = replica.status();
+        let has_log_matching = replica.has_one_past();
         if let Err(violation) = self.checker.check_replica(id, replica) {
             self.record_violation(Guarantee::Log(violation.invariant), id);
         }
-        let decides = now.role != Role::Follower || before.role != Role::Follower;
+        let decides = after.role != Role::Follower || before.role != Role::Follower;
         if decides {
-            self.decided_index = self.decided_index.max(now.commit);
-        } else if has_leaders && now.commit > self.decided_index {
+            self.decided_index = self.decided_index.max(after.commit);
+        } else if has_log_matching && after.commit > self.decided_index {
             self.record_violation(Guarantee::CommitConsistency, id);
         }
-        let became = |role| now.role == role && (before.role, before.term) != (role, now.term);
-        let happenings = [
+        let became = |role| after.role == role && (before.role, before.term) != (role, after.term);
+        let categories = [
             (became(Role::Candidate), EventCategory::Election),
             (became(Role::Leader), EventCategory::LeaderChange),
-            (decides && now.commit > before.commit, EventCategory::Commit),
+            (decides && after.commit > before.commit, EventCategory::Commit),
         ];
-        for (_, happening) in happenings.into_iter().filter(|(happened, _)| *happened) {
-            self.last_events = self.last_events.and(happening.into());
+        for (_, category) in categories.into_iter().filter(|(happened, _)| *happened) {
+            self.last_events = self.last_events.and(category.into());
         }
         if let Some(events) = &mut self.events {
-            events.push(Event::Changed(id, before, now, self.nodes[id.index()].replica.view().voted_for));
+            events.push(Event::Changed(id, before, after, self.nodes[id.index()].replica.view().voted_for));
         }
     }
 
-    pub(super) fn record_violation(&mut self, promise: Guarantee, id: ReplicaId) {
-        self.violation.get_or_insert((promise, id));
+    pub(super) fn record_violation(&mut self, guarantee: Guarantee, id: ReplicaId) {
+        self.violation.get_or_insert((guarantee, id));
         self.last_events = self.last_events.and(EventCategory::Violation.into());
     }
 }

@@ -1,4 +1,4 @@
-//! Tests a state with two leaders for a stale read, so that a search need not come upon the clients' steps by itself.
+//! Probes a state with two leaders for a stale read, so that a search does not have to find the client steps by itself.
 
 use super::{Replicas, Step};
 use crate::guarantee::Guarantee;

@@ -1,4 +1,4 @@
-//! The recording and the storyboard of a schedule.
+//! Turns a schedule of steps into a recording (for diagrams) and a storyboard (a step-by-step narrative).
 
 use super::node::{Node, Register};
 use super::step::replica_name;
@@ -14,29 +14,30 @@ use switchyard_history::{Action, History, Model, Operation, Outcome, Place, Valu
 #[derive(Clone, Debug)]
 pub(super) enum Event {
     Sent(ReplicaId, ReplicaId, Arc<AnyMessage<u8, Register>>),
-    /// By the serial number.
+    /// The arrival of the message with this serial number.
     Arrived(usize),
-    /// Before and after a handler, and the vote after it.
+    /// A replica's status before and after a handler, and its vote afterwards.
     Changed(ReplicaId, Status, Status, Option<ReplicaId>),
     Restarted(ReplicaId),
     WriteCalled(ReplicaId, u8),
     WriteAnswered(u8),
     ReadCalled(ReplicaId, RequestId),
-    /// Without a value it was refused.
+    /// The reply to a read: the value, or `None` if the read was refused.
     ReadAnswered(RequestId, Option<u8>),
 }
 
 struct Recorder<'a> {
     control: &'a ControlPolicy,
     recording: Recording,
-    /// Each with its replica and its request, which is 0 for a write.
+    /// The client operations, each with its replica and its request ID, which is 0 for a write.
     operations: Vec<(ReplicaId, RequestId, Operation)>,
+    /// The number of the current step, which serves as the time.
     at: i64,
     /// The message that arrived last in this step.
     cause: Option<usize>,
 }
 
-/// Takes `steps` from a start that keeps its events. A step that cannot be taken is left out, and a fact says so.
+/// Replays `steps` on `replicas`, which must have event recording enabled. A step that is not enabled is skipped and noted in the recording's `facts`.
 pub(crate) fn record(mut replicas: Replicas, control: &ControlPolicy, steps: &[Step]) -> Recording {
     let lanes = replicas.replica_set().iter().map(replica_name).collect();
     let recording = Recording { scale: Scale::Steps, lanes, ..Recording::default() };
@@ -50,19 +51,19 @@ pub(crate) fn record(mut replicas: Replicas, control: &ControlPolicy, steps: &[S
             recorder.recording.facts.push(skipped);
         }
         recorder.record_events(&mut replicas);
-        if let Some((promise, id)) = replicas.violation {
-            recorder.mark(id, promise.violation_text(), Severity::Bad);
-            // The history shows a stale read by itself.
-            let broken =
-                ViolatedProperty { promise: promise.key(), at, text: promise.headline(Some(&replica_name(id))) };
-            recorder.recording.broken = (promise != Guarantee::Linearizability).then_some(broken);
+        if let Some((guarantee, id)) = replicas.violation {
+            recorder.mark(id, guarantee.violation_text(), Severity::Bad);
+            // A stale read is left for the history checker to report.
+            let violation =
+                ViolatedProperty { promise: guarantee.key(), at, text: guarantee.headline(Some(&replica_name(id))) };
+            recorder.recording.broken = (guarantee != Guarantee::Linearizability).then_some(violation);
             break;
         }
     }
     recorder.finish(&replicas)
 }
 
-/// Each step in words, with the term and the log of every replica that it changes.
+/// Describes each step, with the term and the log of every replica that it changes.
 pub(crate) fn storyboard(mut replicas: Replicas, control: &ControlPolicy, steps: &[Step]) -> Vec<Text> {
     let state = |(id, node): (ReplicaId, &Arc<Node>)| {
         describe_replica(
@@ -79,13 +80,13 @@ pub(crate) fn storyboard(mut replicas: Replicas, control: &ControlPolicy, steps:
         let before = states(&replicas);
         replicas.take_step(step);
         join_sentences(
-            [step.describe()].into_iter().chain(states(&replicas).into_iter().filter(|it| !before.contains(it))),
+            [step.describe()].into_iter().chain(states(&replicas).into_iter().filter(|description| !before.contains(description))),
         )
     };
     steps.iter().map(line).collect()
 }
 
-/// The terms of a replica's entries, and what they write.
+/// Formats a replica's log as the term and the written value of each entry.
 fn format_log(control: &ControlPolicy, node: &Node) -> String {
     let entry = |index| {
         let Some(entry) = node.replica.entry(Index(index)) else { return "?".to_owned() };
@@ -115,7 +116,7 @@ impl Recorder<'_> {
                     self.recording.messages[serial].arrived = Some(at);
                     self.cause = Some(serial);
                 }
-                Event::Changed(id, before, now, _) => self.on_status_change(id, before, now),
+                Event::Changed(id, before, after, _) => self.on_status_change(id, before, after),
                 Event::Restarted(id) => self.mark(id, text!("restarts", "重启"), Severity::Fault),
                 Event::WriteCalled(id, value) => {
                     self.mark(id, text!("write {value}", "写入 {value}"), Severity::Plain);
@@ -131,7 +132,7 @@ impl Recorder<'_> {
                 }
                 Event::ReadAnswered(request, value) => {
                     let outcome = value.map_or(Outcome::Failed, |value| Outcome::Ok(Value::Int(value.into())));
-                    if let Some((id, value)) = self.answer(|asked, _| asked == request, outcome).zip(value) {
+                    if let Some((id, value)) = self.answer(|pending, _| pending == request, outcome).zip(value) {
                         self.mark(id, text!("answers {value}", "答复 {value}"), Severity::Plain);
                     }
                 }
@@ -139,10 +140,10 @@ impl Recorder<'_> {
         }
     }
 
-    fn on_status_change(&mut self, id: ReplicaId, before: Status, now: Status) {
-        let Text { en, zh } = describe_term(self.control, now.term);
-        match now.role {
-            role if (role, now.term) == (before.role, before.term) => {}
+    fn on_status_change(&mut self, id: ReplicaId, before: Status, after: Status) {
+        let Text { en, zh } = describe_term(self.control, after.term);
+        match after.role {
+            role if (role, after.term) == (before.role, before.term) => {}
             Role::Leader => self.mark(id, text!("leads, {en}", "成为领导者，{zh}"), Severity::Good),
             Role::Candidate => self.mark(id, text!("campaigns, {en}", "竞选，{zh}"), Severity::Plain),
             Role::Follower if before.role == Role::Leader => {
@@ -150,30 +151,30 @@ impl Recorder<'_> {
             }
             Role::Follower | Role::PreCandidate => {}
         }
-        let commit = now.commit;
+        let commit = after.commit;
         if commit > before.commit {
             self.mark(id, text!("commits entry {commit}", "提交条目 {commit}"), Severity::Good);
         }
     }
 
-    fn mark(&mut self, id: ReplicaId, text: Text, tone: Severity) {
-        self.recording.marks.push(Mark { lane: id.index(), at: self.at, text, tone });
+    fn mark(&mut self, id: ReplicaId, text: Text, severity: Severity) {
+        self.recording.marks.push(Mark { lane: id.index(), at: self.at, text, tone: severity });
         self.recording.causes.push(self.cause);
     }
 
-    /// Each operation has a client of its own: an earlier one may still be waiting.
+    /// Records the invocation of an operation. Each one gets a new client, because an earlier one may still be pending.
     fn call(&mut self, id: ReplicaId, request: RequestId, name: &'static str, action: Action) {
         let client = self.operations.len();
         let key = Value::Text("x".to_owned());
-        let place = Place::default();
+        let location = Place::default();
         let outcome = Outcome::Unknown;
         let called = self.at;
-        let operation = Operation { client, name, key, action, outcome, called, answered: None, place };
+        let operation = Operation { client, name, key, action, outcome, called, answered: None, place: location };
         self.operations.push((id, request, operation));
     }
 
-    fn answer(&mut self, is_it: impl Fn(RequestId, &Operation) -> bool, outcome: Outcome) -> Option<ReplicaId> {
-        let (id, _, operation) = self.operations.iter_mut().find(|(_, request, it)| is_it(*request, it))?;
+    fn answer(&mut self, matches: impl Fn(RequestId, &Operation) -> bool, outcome: Outcome) -> Option<ReplicaId> {
+        let (id, _, operation) = self.operations.iter_mut().find(|(_, request, operation)| matches(*request, operation))?;
         operation.outcome = outcome;
         operation.answered = Some(self.at);
         Some(*id)
@@ -192,8 +193,8 @@ impl Recorder<'_> {
             );
             self.recording.facts.push(fact);
         }
-        if let Some((broken, _)) = replicas.violation {
-            self.recording.facts.extend(violation_causes(self.control, Some(broken)));
+        if let Some((violation, _)) = replicas.violation {
+            self.recording.facts.extend(violation_causes(self.control, Some(violation)));
         }
         let operations: Vec<_> = self.operations.into_iter().map(|(.., operation)| operation).collect();
         let clients = (1..=operations.len()).map(|number| Value::Text(format!("c{number}"))).collect();

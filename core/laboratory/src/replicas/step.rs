@@ -1,4 +1,4 @@
-//! The steps of a schedule, and how they are written.
+//! The steps of a schedule, and their text format.
 
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
@@ -23,43 +23,43 @@ const VERBS: [&str; 12] = [
     "talk",
 ];
 
-/// One thing that happens to a protocol's replicas. A message that no step delivers is lost.
+/// An event that a schedule applies to a protocol's replicas. A message that no step delivers is lost.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub enum Step {
-    /// `campaign n1`: it asks to lead.
+    /// `campaign n1`: the replica starts an election.
     Campaign(ReplicaId),
-    /// `timeout n1`: its wait for a leader ends.
+    /// `timeout n1`: the replica's election timer fires.
     Timeout(ReplicaId),
-    /// `heartbeat n1`: it sends a heartbeat.
+    /// `heartbeat n1`: the replica sends a heartbeat.
     Heartbeat(ReplicaId),
-    /// `timer n1 2`: one of its other timers is due, here the second.
+    /// `timer n1 2`: a timer other than the election and heartbeat timers fires, here the replica's second.
     Timer(ReplicaId, u8),
-    /// `write n1`: a client asks it to write the next number.
+    /// `write n1`: a client asks the replica to write the next number.
     Write(ReplicaId),
-    /// `read n1`: a client asks it for the number.
+    /// `read n1`: a client reads the number from the replica.
     Read(ReplicaId),
-    /// `restart n1`: it crashes, and starts from its disk.
+    /// `restart n1`: the replica crashes and restarts from its disk.
     Restart(ReplicaId),
     /// `deliver Prepare n1 n2`: the message arrives.
     Deliver(MessageRef),
-    /// `exchange Prepare n1 n2`: it arrives, and so does the answer.
+    /// `exchange Prepare n1 n2`: the message arrives, and so does its reply.
     Exchange(MessageRef),
     /// `duplicate Promise n2 n1`: the network makes a copy.
     Duplicate(MessageRef),
-    /// `drop n1 n2`: everything on this way is lost.
+    /// `drop n1 n2`: all messages in flight from the first replica to the second are lost.
     Drop(ReplicaId, ReplicaId),
-    /// `talk n1 n2 n3`: messages between these arrive in the order of sending, until none is left.
+    /// `talk n1 n2 n3`: messages between these replicas arrive in the order of sending, until none is left.
     Talk(ReplicaSet),
 }
 
-/// A message on its way. `Accept n1 n2 2` is the second oldest of its kind from n1 to n2.
+/// A reference to a message in flight. `Accept n1 n2 2` is the second oldest of its kind from n1 to n2.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageRef {
     pub kind: Cow<'static, str>,
     pub from: ReplicaId,
     pub to: ReplicaId,
-    /// From 0.
+    /// The zero-based position among the messages of this kind on the link, oldest first.
     pub ordinal: u8,
 }
 
@@ -70,13 +70,13 @@ impl fmt::Display for MessageRef {
     }
 }
 
-/// A replica as scenarios call control nodes.
+/// Returns a replica's name, such as `n1`, in the format that scenarios use for control nodes.
 pub(super) fn replica_name(id: ReplicaId) -> String {
     format!("n{}", id.index() + 1)
 }
 
-fn join_names(nodes: ReplicaSet, between: &str) -> String {
-    nodes.iter().map(replica_name).collect::<Vec<_>>().join(between)
+fn join_names(nodes: ReplicaSet, separator: &str) -> String {
+    nodes.iter().map(replica_name).collect::<Vec<_>>().join(separator)
 }
 
 impl fmt::Display for Step {
@@ -89,8 +89,8 @@ impl fmt::Display for Step {
             | Self::Write(node)
             | Self::Read(node)
             | Self::Restart(node) => write!(f, " {}", replica_name(*node)),
-            Self::Timer(node, place) => write!(f, " {} {}", replica_name(*node), u16::from(*place) + 1),
-            Self::Deliver(pick) | Self::Exchange(pick) | Self::Duplicate(pick) => write!(f, " {pick}"),
+            Self::Timer(node, index) => write!(f, " {} {}", replica_name(*node), u16::from(*index) + 1),
+            Self::Deliver(message) | Self::Exchange(message) | Self::Duplicate(message) => write!(f, " {message}"),
             Self::Drop(from, to) => write!(f, " {} {}", replica_name(*from), replica_name(*to)),
             Self::Talk(nodes) => write!(f, " {}", join_names(*nodes, " ")),
         }
@@ -107,13 +107,13 @@ impl TryFrom<String> for Step {
     type Error = String;
 
     fn try_from(text: String) -> Result<Self, String> {
-        let place = |word: &str| word.parse::<u8>().ok().and_then(|number| number.checked_sub(1));
-        let number = |word: &str| place(word).ok_or_else(|| format!("{:?}: expected a number from 1", short(word)));
+        let parse_index = |word: &str| word.parse::<u8>().ok().and_then(|number| number.checked_sub(1));
+        let number = |word: &str| parse_index(word).ok_or_else(|| format!("{:?}: expected a number from 1", short(word)));
         let node = |word: &str| {
-            let place = word.strip_prefix('n').and_then(place).filter(|place| usize::from(*place) < REPLICAS_MAX);
-            place.map(ReplicaId).ok_or_else(|| format!("{:?}: expected a replica such as n1", short(word)))
+            let index = word.strip_prefix('n').and_then(parse_index).filter(|index| usize::from(*index) < REPLICAS_MAX);
+            index.map(ReplicaId).ok_or_else(|| format!("{:?}: expected a replica such as n1", short(word)))
         };
-        let pick = |words: &[&str]| match *words {
+        let parse_message = |words: &[&str]| match *words {
             [kind, from, to, ref rest @ ..] if rest.len() <= 1 => {
                 let ordinal = rest.first().map_or(Ok(0), |word| number(word))?;
                 Ok(MessageRef { kind: kind.to_owned().into(), from: node(from)?, to: node(to)?, ordinal })
@@ -121,25 +121,25 @@ impl TryFrom<String> for Step {
             _ => Err("expected a message, its sender and its receiver, such as Prepare n1 n2".to_owned()),
         };
         Ok(match text.split_whitespace().collect::<Vec<_>>()[..] {
-            ["campaign", one] => Self::Campaign(node(one)?),
-            ["timeout", one] => Self::Timeout(node(one)?),
-            ["heartbeat", one] => Self::Heartbeat(node(one)?),
-            ["timer", one, which] => Self::Timer(node(one)?, number(which)?),
-            ["write", one] => Self::Write(node(one)?),
-            ["read", one] => Self::Read(node(one)?),
-            ["restart", one] => Self::Restart(node(one)?),
-            ["deliver", ref rest @ ..] => Self::Deliver(pick(rest)?),
-            ["exchange", ref rest @ ..] => Self::Exchange(pick(rest)?),
-            ["duplicate", ref rest @ ..] => Self::Duplicate(pick(rest)?),
+            ["campaign", name] => Self::Campaign(node(name)?),
+            ["timeout", name] => Self::Timeout(node(name)?),
+            ["heartbeat", name] => Self::Heartbeat(node(name)?),
+            ["timer", name, ordinal] => Self::Timer(node(name)?, number(ordinal)?),
+            ["write", name] => Self::Write(node(name)?),
+            ["read", name] => Self::Read(node(name)?),
+            ["restart", name] => Self::Restart(node(name)?),
+            ["deliver", ref rest @ ..] => Self::Deliver(parse_message(rest)?),
+            ["exchange", ref rest @ ..] => Self::Exchange(parse_message(rest)?),
+            ["duplicate", ref rest @ ..] => Self::Duplicate(parse_message(rest)?),
             ["drop", from, to] => Self::Drop(node(from)?, node(to)?),
             ["talk", ref rest @ ..] => Self::Talk(rest.iter().map(|word| node(word)).collect::<Result<_, _>>()?),
             ref words => {
-                let near = words.first().filter(|verb| !VERBS.contains(verb)).map(|verb| hint(verb, &VERBS));
-                let such = "campaign n1, timer n1 1, deliver Prepare n1 n2, drop n1 n2 or talk n1 n2";
+                let suggestion = words.first().filter(|verb| !VERBS.contains(verb)).map(|verb| hint(verb, &VERBS));
+                let examples = "campaign n1, timer n1 1, deliver Prepare n1 n2, drop n1 n2 or talk n1 n2";
                 return Err(format!(
-                    "{:?} is no step: expected one such as {such}{}",
+                    "{:?} is no step: expected one such as {examples}{}",
                     short(&text),
-                    near.unwrap_or_default()
+                    suggestion.unwrap_or_default()
                 ));
             }
         })
@@ -149,7 +149,7 @@ impl TryFrom<String> for Step {
 impl Step {
     pub(crate) const VERB_COUNT: usize = VERBS.len();
 
-    /// Its kind, below [`Self::VERB_COUNT`].
+    /// Returns the index of the step's kind, which is below [`Self::VERB_COUNT`].
     pub(crate) fn verb_index(&self) -> usize {
         match self {
             Self::Campaign(_) => 0,
@@ -176,12 +176,12 @@ impl Step {
             | Self::Write(id)
             | Self::Read(id)
             | Self::Restart(id) => self.describe_at(&replica_name(*id)),
-            Self::Deliver(pick) => {
-                let Text { en, zh } = pick.describe_arrival();
+            Self::Deliver(message) => {
+                let Text { en, zh } = message.describe_arrival();
                 text!("{en}.", "{zh}。")
             }
-            Self::Exchange(pick) => {
-                let Text { en, zh } = pick.describe_arrival();
+            Self::Exchange(message) => {
+                let Text { en, zh } = message.describe_arrival();
                 text!("{en}, and the answer comes back.", "{zh}，答复随即返回。")
             }
             Self::Duplicate(MessageRef { kind, from, to, .. }) => {

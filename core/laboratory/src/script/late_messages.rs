@@ -7,7 +7,7 @@ use switchyard_base::rng::Rng;
 use switchyard_consensus::Settings as _;
 use switchyard_scenario::{Impair, Input, Scenario, Step};
 
-/// The most periods with late messages in one run.
+/// The maximum number of periods with delayed messages in one run.
 const PERIODS_MAX: u64 = 6;
 /// The longest delay, in election timeouts.
 const TIMEOUTS_MAX: u64 = 5;

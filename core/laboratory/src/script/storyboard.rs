@@ -1,4 +1,4 @@
-//! The storyboard of a run of the scheduler: its faults, and the state of its replicas at each.
+//! The storyboard (step-by-step narrative) of a scheduler run: its faults, and the state of its replicas at each fault.
 
 use crate::protocol_params::{describe_replica, join_sentences};
 use switchyard_base::clock::Time;
@@ -11,7 +11,7 @@ use switchyard_world::world::World;
 
 const ENTRIES_SHOWN: usize = 8;
 
-/// Each line with the term and the log of every replica that has changed since the line before. The moments ascend.
+/// Appends to each line the term and the log of every replica that has changed since the previous line. `lines` must be in time order.
 pub(super) fn storyboard(scenario: &Scenario, lines: impl Iterator<Item = (Time, Text)>) -> Result<Vec<Text>, String> {
     let mut world = World::new(scenario).map_err(|problem| problem.to_string())?;
     let mut before = Vec::new();
@@ -31,7 +31,7 @@ pub(super) fn storyboard(scenario: &Scenario, lines: impl Iterator<Item = (Time,
     Ok(lines.map(with_states).collect())
 }
 
-/// The terms of the last entries, after the index of the last one that is left out. `?` is a hole.
+/// Formats the terms of the last entries, preceded by the index of the last omitted entry. `?` marks a gap in the log.
 fn format_log(control: &ControlPolicy, replica: &ReplicaView) -> String {
     let shown = &replica.log_terms[replica.log_terms.len().saturating_sub(ENTRIES_SHOWN)..];
     let hidden = replica.last_index.0.saturating_sub(shown.len() as u64);
@@ -44,7 +44,7 @@ pub(super) fn with_time(at: Time, Text { en, zh }: &Text) -> Text {
 }
 
 pub(super) fn describe(step: &Step) -> Text {
-    let what = match &step.input {
+    let description = match &step.input {
         Input::Crash(node) => text!("{node} crashes.", "{node} 崩溃。"),
         Input::Restart(node) => text!("{node} restarts.", "{node} 重启。"),
         Input::Pause(node) => text!("{node} pauses.", "{node} 暂停。"),
@@ -52,7 +52,7 @@ pub(super) fn describe(step: &Step) -> Text {
         Input::Isolate(node) => text!("{node} is cut off.", "{node} 被隔离。"),
         Input::Timeout(node) => text!("{node} times out and campaigns.", "{node} 超时，发起竞选。"),
         Input::Read(node) => text!("A client reads from {node}.", "客户端从 {node} 读取。"),
-        Input::Write(letter) => text!("A client writes {letter}.", "客户端写入 {letter}。"),
+        Input::Write(value) => text!("A client writes {value}.", "客户端写入 {value}。"),
         Input::RemoveMember(node) => text!("The leader is asked to remove {node}.", "请求领导者移除 {node}。"),
         Input::Heal(_) => text!("The network heals.", "网络恢复。"),
         Input::Drift { node, rate } => {
@@ -78,5 +78,5 @@ pub(super) fn describe(step: &Step) -> Text {
         }
         other => Text::untranslated(serde_json::to_string(other).unwrap_or_default()),
     };
-    with_time(step.at, &what)
+    with_time(step.at, &description)
 }

@@ -12,8 +12,7 @@ macro_rules! builtin {
     };
 }
 
-/// Each with its name, whether it is about coordination rather than consistency, its file, and its Chinese title and
-/// summary.
+/// The built-in store experiments. Each tuple holds the name, whether the topic is coordination rather than consistency, the file's contents, and the Chinese title and summary.
 pub const BUILTINS: &[(&str, bool, &str, &str, &str)] = &[
     builtin!(
         "linearizable",

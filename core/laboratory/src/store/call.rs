@@ -1,4 +1,4 @@
-//! A client's calls to the log: it follows redirections, and gives up at its timeout.
+//! Client requests to a log-based store. A client follows redirects and gives up at its timeout.
 //!
 //! A call is sent again only after a node has refused it, so no command is applied twice.
 
@@ -9,14 +9,14 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_history::Outcome;
 use switchyard_history::store::etcd::Revision;
 
-/// How long a client waits before it asks the next node, when no leader is known.
+/// The delay before a client tries the next node when no leader is known.
 const BACKOFF: Duration = Duration::from_millis(20);
 
-/// Which node may answer.
+/// The node that may answer a request.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum ReadTarget {
     Leader,
-    /// The one that is asked, once it has this revision and an entry proposed at this time or later.
+    /// The contacted replica, once it has applied `revision` and an entry proposed at the time `closed` or later.
     Replica {
         revision: Revision,
         closed: Time,
@@ -29,12 +29,12 @@ pub(super) struct Call {
     pub command: Command,
     pub began: Time,
     target: ReadTarget,
-    /// The lane that is asked.
+    /// The lane (participant index) of the contacted node.
     to: usize,
 }
 
 impl Sim<'_> {
-    /// Calls the leader.
+    /// Sends `command` to the node that `client` believes to be the leader.
     pub fn call(&mut self, client: usize, command: Command) {
         self.call_at(client, command, ReadTarget::Leader, self.first_node() + self.clients[client].leader);
     }
@@ -46,31 +46,31 @@ impl Sim<'_> {
         self.send_call(self.last_ticket);
     }
 
-    pub fn send_call(&mut self, ticket: u64) {
-        if let Some(Call { client, command, target, to, .. }) = self.calls.get(&ticket).cloned() {
-            self.send(client, to, Packet::ClientRequest { ticket, command, read_target: target });
+    pub fn send_call(&mut self, request_id: u64) {
+        if let Some(Call { client, command, target, to, .. }) = self.calls.get(&request_id).cloned() {
+            self.send(client, to, Packet::ClientRequest { ticket: request_id, command, read_target: target });
         }
     }
 
-    pub fn on_not_leader(&mut self, ticket: u64, leader: Option<usize>) {
+    pub fn on_not_leader(&mut self, request_id: u64, leader: Option<usize>) {
         let first = self.first_node();
         let nodes = self.nodes.len();
-        let Some(call) = self.calls.get_mut(&ticket) else { return };
+        let Some(call) = self.calls.get_mut(&request_id) else { return };
         let client = call.client;
-        let asked = call.to - first;
-        let leader = leader.filter(|leader| *leader != asked);
-        self.clients[client].leader = leader.unwrap_or((asked + 1) % nodes);
+        let contacted = call.to - first;
+        let leader = leader.filter(|leader| *leader != contacted);
+        self.clients[client].leader = leader.unwrap_or((contacted + 1) % nodes);
         call.to = first + self.clients[client].leader;
-        self.schedule_after(if leader.is_some() { Duration::ZERO } else { BACKOFF }, client, Event::Retry(ticket));
+        self.schedule_after(if leader.is_some() { Duration::ZERO } else { BACKOFF }, client, Event::Retry(request_id));
     }
 
-    /// A call ends with a reply, or at its timeout without.
-    pub fn on_reply(&mut self, ticket: u64, reply: Option<Reply>) {
-        let Some(call) = self.calls.remove(&ticket) else { return };
+    /// Completes a call. `reply` is `None` if the call timed out.
+    pub fn on_reply(&mut self, request_id: u64, reply: Option<Reply>) {
+        let Some(call) = self.calls.remove(&request_id) else { return };
         let client = call.client;
-        let asked = call.to - self.first_node();
-        if reply.is_none() && call.target == ReadTarget::Leader && self.clients[client].leader == asked {
-            self.clients[client].leader = (asked + 1) % self.nodes.len();
+        let contacted = call.to - self.first_node();
+        if reply.is_none() && call.target == ReadTarget::Leader && self.clients[client].leader == contacted {
+            self.clients[client].leader = (contacted + 1) % self.nodes.len();
         }
         match (&call.command, reply) {
             (Command::Data(op), Some(reply)) => self.on_data_reply(client, op, &reply),

@@ -18,16 +18,16 @@ const TRANSACTION_KEYS_MAX: usize = 8;
 const VALUE_MAX: u32 = 1_000_000_000;
 const ROUNDS_MAX: u32 = 25;
 const DURATION_MAX: Duration = Duration::from_secs(600);
-const LENGTHS: RangeInclusive<Duration> = Duration::ZERO..=DURATION_MAX;
-const PERIODS: RangeInclusive<Duration> = Duration::from_millis(1)..=DURATION_MAX;
+/*>>DURATION_RANGE*/ const LENGTHS: RangeInclusive<Duration> = Duration::ZERO..=DURATION_MAX;
+/*>>POSITIVE_DURATION_RANGE*/ const PERIODS: RangeInclusive<Duration> = Duration::from_millis(1)..=DURATION_MAX;
 
 type Checked = Result<(), String>;
 
 impl Store {
-    /// Whether the fields make sense together and are within their bounds.
+    /// Checks that the fields are consistent and within their bounds.
     ///
     /// # Errors
-    /// The path of the first field that does not, and what was expected.
+    /// Returns an error if a field is invalid, with the path of the first such field and what was expected.
     pub fn check(&self) -> Result<(), String> {
         check_range("until", self.until, PERIODS)?;
         check_range("staleness", self.staleness, PERIODS)?;
@@ -39,10 +39,10 @@ impl Store {
         self.quorum.iter().try_for_each(|quorum| self.check_quorum(quorum))?;
         self.recipe.iter().try_for_each(|recipe| self.check_recipe(recipe))?;
         check_range("script", self.script.len(), 0..=STEPS_MAX)?;
-        let lanes = self.lane_names();
+        let participants = self.lane_names();
         let mut written = BTreeSet::new();
-        for (place, step) in self.script.iter().enumerate() {
-            self.check_step(step, &lanes, &mut written).map_err(|error| format!("script[{place}]{error}"))?;
+        for (index, step) in self.script.iter().enumerate() {
+            self.check_step(step, &participants, &mut written).map_err(|error| format!("script[{index}]{error}"))?;
         }
         require(
             self.is_traceable() || !self.promised().needs_plain_operations(),
@@ -73,9 +73,9 @@ impl Store {
         let is_ordered = quorum.versions == Versions::LastWriterWins;
         require(!quorum.write_back || is_ordered, "quorum.write_back: expected versions: last_writer_wins")?;
         let clients = &self.lane_names()[..self.clients.count as usize];
-        for (client, ahead) in &quorum.ahead {
+        for (client, clock_offset) in &quorum.ahead {
             check_name("quorum.ahead", client, clients, &[])?;
-            check_range(&format!("quorum.ahead.{client}"), *ahead, LENGTHS)?;
+            check_range(&format!("quorum.ahead.{client}"), *clock_offset, LENGTHS)?;
         }
         require(
             self.consistency == Level::Linearizable,
@@ -100,8 +100,8 @@ impl Store {
         check_range("recipe.hold", recipe.hold, LENGTHS)
     }
 
-    /// Errors begin with the path within the step.
-    fn check_step(&self, step: &Step, lanes: &[String], written: &mut BTreeSet<(String, u32)>) -> Checked {
+    /// Checks one script step. An error begins with the field's path within the step.
+    fn check_step(&self, step: &Step, participants: &[String], written: &mut BTreeSet<(String, u32)>) -> Checked {
         check_range(".at", Duration(step.at.0), Duration::ZERO..=self.until)?;
         require(step.action_count() == 1, ": expected one operation or one fault, such as write: {x: 1} or crash: n1")?;
         let reads_a_log = step.read.is_some() && self.quorum.is_none();
@@ -110,16 +110,16 @@ impl Store {
         require(!has_level || reads_a_log, ".consistency: expected only with a read, and without quorum")?;
         let Some(op) = step.op() else {
             require(step.client.is_none(), ".client: expected only with an operation")?;
-            return check_fault(step, lanes);
+            return check_fault(step, participants);
         };
         require(self.recipe.is_none(), ": expected a fault: with a recipe the clients have no other operations")?;
-        let (clients, nodes) = lanes.split_at(self.clients.count as usize);
+        let (clients, nodes) = participants.split_at(self.clients.count as usize);
         check_name(".client", step.client.as_deref().unwrap_or_default(), clients, &[])?;
         step.via.iter().try_for_each(|via| check_name(".via", via, nodes, &[]))?;
         let writes = op.writes();
         check_range(".transaction", op.reads().len() + writes.len(), 1..=TRANSACTION_KEYS_MAX)?;
         for key in op.reads().iter().chain(writes.iter().map(|(key, _)| *key)) {
-            let is_word = key.chars().all(|letter| letter.is_alphanumeric() || "-_/".contains(letter));
+            let is_word = key.chars().all(|ch| ch.is_alphanumeric() || "-_/".contains(ch));
             if !is_word || !(1..=KEY_CHARS_MAX).contains(&key.chars().count()) {
                 let key = short(key);
                 return Err(format!(": expected a key of 1 to {KEY_CHARS_MAX} letters and digits, not {key:?}"));
@@ -134,23 +134,23 @@ impl Store {
     }
 }
 
-fn check_fault(step: &Step, lanes: &[String]) -> Checked {
-    let one = [(".crash", &step.crash), (".pause", &step.pause), (".isolate", &step.isolate)];
-    for (path, name) in one {
-        name.iter().try_for_each(|name| check_name(path, name, lanes, &[LEADER]))?;
+fn check_fault(step: &Step, participants: &[String]) -> Checked {
+    let single_targets = [(".crash", &step.crash), (".pause", &step.pause), (".isolate", &step.isolate)];
+    for (path, name) in single_targets {
+        name.iter().try_for_each(|name| check_name(path, name, participants, &[LEADER]))?;
     }
     let cut = step.cut.as_ref();
     let slow = step.slow.as_ref();
-    let any = [
+    let wildcard_targets = [
         (".restart", step.restart.as_ref()),
         (".resume", step.resume.as_ref()),
-        (".cut.from", cut.map(|way| &way.from)),
-        (".cut.to", cut.map(|way| &way.to)),
+        (".cut.from", cut.map(|link| &link.from)),
+        (".cut.to", cut.map(|link| &link.to)),
         (".slow.from", slow.map(|slow| &slow.from)),
         (".slow.to", slow.map(|slow| &slow.to)),
     ];
-    for (path, name) in any {
-        name.iter().try_for_each(|name| check_name(path, name, lanes, &[LEADER, ALL]))?;
+    for (path, name) in wildcard_targets {
+        name.iter().try_for_each(|name| check_name(path, name, participants, &[LEADER, ALL]))?;
     }
     slow.iter().try_for_each(|slow| check_range(".slow.by", slow.by, LENGTHS))?;
     let Some(groups) = &step.partition else { return Ok(()) };
@@ -158,7 +158,7 @@ fn check_fault(step: &Step, lanes: &[String]) -> Checked {
     require(are_groups, ".partition: expected two or more groups of names")?;
     let mut seen = BTreeSet::new();
     groups.iter().flatten().try_for_each(|name| {
-        check_name(".partition", name, lanes, &[])?;
+        check_name(".partition", name, participants, &[])?;
         require(seen.insert(name), &format!(".partition: expected {name} in one group only"))
     })
 }
@@ -175,12 +175,12 @@ fn check_range<T: PartialOrd + Display>(path: &str, value: T, range: RangeInclus
     }
 }
 
-fn check_name(path: &str, name: &str, names: &[String], words: &[&str]) -> Checked {
-    let known: Vec<_> = names.iter().map(String::as_str).chain(words.iter().copied()).collect();
-    if known.contains(&name) {
+fn check_name(path: &str, name: &str, names: &[String], keywords: &[&str]) -> Checked {
+    let allowed: Vec<_> = names.iter().map(String::as_str).chain(keywords.iter().copied()).collect();
+    if allowed.contains(&name) {
         Ok(())
     } else {
-        Err(format!("{path}: expected one of {}, not {:?}{}", known.join(", "), short(name), hint(name, &known)))
+        Err(format!("{path}: expected one of {}, not {:?}{}", allowed.join(", "), short(name), hint(name, &allowed)))
     }
 }
 

@@ -1,4 +1,4 @@
-//! The conditions of a hunt in a store. One whose checker gives up is false.
+//! The conditions that a random search of a store can look for. A condition counts as false if its checker runs out of budget.
 
 use super::sim::Sim;
 use super::wait_queue::{FENCING, MUTUAL_EXCLUSION, ONE_LEADER, PERMITS};
@@ -10,7 +10,7 @@ use switchyard_diagram::{Text, text};
 use switchyard_history::staleness::Bound;
 use switchyard_history::{Action, Consistency, History, Holds, Question, Value, Work, judge, session};
 
-/// What one verdict may cost in a search: some milliseconds.
+/// The work budget of one consistency check during a search, equal to a few milliseconds.
 pub(super) const VERDICT_WORK_MAX: Work = Work(2_000_000);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,53 +27,53 @@ pub(super) enum Condition {
 }
 
 impl Store {
-    /// The conditions that make sense here, as sentences that [`Self::hunt`] takes; the default is the first.
+    /// Returns the conditions that apply to this store, as texts that [`Self::hunt`] accepts. The first is the default.
     pub fn conditions(&self) -> Vec<Text> {
-        self.known_conditions().into_iter().map(|(_, words)| words).collect()
+        self.known_conditions().into_iter().map(|(_, label)| label).collect()
     }
 
-    /// The condition of a sentence in either language; an empty one and the released name mean the default.
+    /// Parses a condition in English or Chinese. An empty text and the wording of earlier releases both select the default.
     pub(super) fn parse_condition(&self, sentence: &str) -> Result<(Condition, Text), String> {
         let sentence = sentence.trim().trim_end_matches('.').to_lowercase();
-        let known = self.known_conditions();
+        let conditions = self.known_conditions();
         let is_default = ["", "the promise is broken", "承诺被打破"].contains(&&*sentence);
-        let found = known.iter().find(|(_, words)| is_default || words.en == sentence || words.zh == sentence);
+        let found = conditions.iter().find(|(_, label)| is_default || label.en == sentence || label.zh == sentence);
         found.cloned().ok_or_else(|| {
-            let sentences: Vec<_> = known.iter().map(|(_, words)| words.en.as_str()).collect();
-            let all = sentences.join("\", \"");
+            let sentences: Vec<_> = conditions.iter().map(|(_, label)| label.en.as_str()).collect();
+            let expected = sentences.join("\", \"");
             let hint = hint(&sentence, &sentences);
-            format!("condition: expected one of \"{all}\", not {:?}{hint}", short(&sentence))
+            format!("condition: expected one of \"{expected}\", not {:?}{hint}", short(&sentence))
         })
     }
 
     fn known_conditions(&self) -> Vec<(Condition, Text)> {
-        let mut known = vec![(Condition::Guarantee, any_violation())];
+        let mut conditions = vec![(Condition::Guarantee, any_violation())];
         match self.recipe.as_ref().map(|recipe| recipe.kind) {
             None => {
                 let levels =
                     Level::ALL.into_iter().filter(|level| self.is_traceable() || !level.needs_plain_operations());
-                known.extend(levels.map(|level| (Condition::Not(level), level.violation_text())));
-                known.extend(self.is_traceable().then(|| (Condition::Stale, text!("a read was stale", "读到了旧值"))));
-                known.push((Condition::Lost, text!("a write was lost", "有写入丢失")));
+                conditions.extend(levels.map(|level| (Condition::Not(level), level.violation_text())));
+                conditions.extend(self.is_traceable().then(|| (Condition::Stale, text!("a read was stale", "读到了旧值"))));
+                conditions.push((Condition::Lost, text!("a write was lost", "有写入丢失")));
             }
-            Some(Kind::Lock) => known.extend([
+            Some(Kind::Lock) => conditions.extend([
                 (Condition::Violation(FENCING), text!("two clients write", "两个客户端都在写入")),
                 (Condition::Violation(MUTUAL_EXCLUSION), text!("two clients hold the lock", "两个客户端同时持有锁")),
                 (Condition::Refused, text!("a write was refused", "有写入被拒绝")),
             ]),
             Some(Kind::Election) => {
-                known.push((Condition::Violation(ONE_LEADER), text!("two leaders", "出现两个领导者")))
+                conditions.push((Condition::Violation(ONE_LEADER), text!("two leaders", "出现两个领导者")))
             }
             Some(Kind::Semaphore) => {
-                known.push((Condition::Violation(PERMITS), text!("too many holders", "持有者超出上限")))
+                conditions.push((Condition::Violation(PERMITS), text!("too many holders", "持有者超出上限")))
             }
             Some(Kind::Queue | Kind::Configuration) => {
-                known.push((Condition::Guarantee, Level::Linearizable.violation_text()))
+                conditions.push((Condition::Guarantee, Level::Linearizable.violation_text()))
             }
-            Some(Kind::Barrier) => return known,
+            Some(Kind::Barrier) => return conditions,
         }
-        known.push((Condition::TimedOut, text!("an operation timed out", "有操作超时")));
-        known
+        conditions.push((Condition::TimedOut, text!("an operation timed out", "有操作超时")));
+        conditions
     }
 }
 
@@ -96,18 +96,17 @@ impl Sim<'_> {
             Condition::Lost => !self.lost_writes().is_empty(),
             Condition::TimedOut => self.journal.timeouts > 0,
             Condition::Refused => self.journal.refused_writes > 0,
-            Condition::Violation(promise) => self.journal.violations.iter().any(|broken| broken.promise == promise),
+            Condition::Violation(property) => self.journal.violations.iter().any(|violation| violation.promise == property),
         }
     }
 
-    /// What the run and a verdict on it cost, in the units of [`Sim::work`]. The search for an order grows faster than
-    /// the history, up to [`VERDICT_WORK_MAX`]; the search for lost writes compares all pairs.
+    /// Returns the estimated cost of the run and of checking it, in the units of [`Sim::work`]. The search for a valid order grows faster than the history, up to [`VERDICT_WORK_MAX`]; the search for lost writes compares all pairs.
     pub fn cost(&self) -> u64 {
         let pairs = (self.journal.operations.len() as u64).pow(2);
         self.work + pairs.min(VERDICT_WORK_MAX.0 / 100) + pairs / 32
     }
 
-    /// What the history is held against.
+    /// Returns the consistency check to apply to the history, if there is one.
     pub fn question(&self, work: Work) -> Option<Question> {
         match self.store.recipe.as_ref().map(|recipe| recipe.kind) {
             None => self.store.promised().question(self.store.staleness, work),
@@ -119,8 +118,7 @@ impl Sim<'_> {
         }
     }
 
-    /// True when the run violates the model. Session guarantees are defined by the store's order of writes, which
-    /// [`judge`] does not have; the counters of write-back order only the writes of one key.
+    /// Returns whether the run violates the consistency model in `question`. Session guarantees are defined by the store's write order, which [`judge`] does not have. With write-back, the version counters order only the writes of one key.
     pub fn violates_model(&self, question: Option<Question>) -> bool {
         match question.zip(self.history()) {
             Some((Question { consistency: Consistency::Session(guarantees), work, .. }, history)) => {
@@ -134,13 +132,13 @@ impl Sim<'_> {
         }
     }
 
-    /// True when the verdict on the history alone is no.
+    /// Returns whether the history alone, without the store's write order, violates the model in `question`.
     pub fn history_violates_model(&self, question: Option<Question>) -> bool {
         question.zip(self.history()).is_some_and(|(question, history)| is_refuted(&history, &question))
     }
 
     fn write_order(&self, history: &History) -> Vec<usize> {
-        let rank = |place: &usize| match (&history.operations[*place].key, &history.operations[*place].action) {
+        let rank = |index: &usize| match (&history.operations[*index].key, &history.operations[*index].action) {
             (Value::Text(key), Action::Write(Value::Int(value))) => {
                 self.journal.write_ranks.get(&(key.clone(), *value as u32))
             }

@@ -1,4 +1,4 @@
-//! The faults of the script. One that finds nothing to do, such as the restart of a running node, does nothing.
+//! Applies the scripted faults of a store simulation. A fault that does not apply, such as the restart of a running node, has no effect. A lane is the index of a participant: a client, a node or the locked resource.
 
 use super::Step;
 use super::network::Link;
@@ -24,40 +24,40 @@ impl Sim<'_> {
         if let Some(groups) = &step.partition {
             self.partition(groups);
         }
-        if let Some(way) = &step.cut {
-            let from = &way.from;
-            let to = &way.to;
+        if let Some(link) = &step.cut {
+            let from = &link.from;
+            let to = &link.to;
             let other = peer(to);
             let (en, zh) = (&other.en, &other.zh);
             self.impair([from, to], None, &text!("cannot reach {en}", "到{zh}的链路中断"));
         }
         if let Some(slow) = &step.slow {
             let other = peer(&slow.to);
-            let by = slow.by;
+            let delay = slow.by;
             let (en, zh) = (&other.en, &other.zh);
-            let words = text!("reaches {en} {by} later", "到{zh}的延迟增加 {by}");
-            self.impair([&slow.from, &slow.to], Some(by), &words);
+            let label = text!("reaches {en} {delay} later", "到{zh}的延迟增加 {delay}");
+            self.impair([&slow.from, &slow.to], Some(delay), &label);
         }
         if step.heal.is_some() {
-            // Only the lanes that suffered most are marked: an isolated node, or the smaller side of a partition.
+            // Mark only the lanes with the most impaired links: an isolated node, or the smaller side of a partition.
             let impaired =
                 |links: &Vec<Link>| links.iter().filter(|link| link.is_cut || !link.extra_delay.is_zero()).count();
             let counts: Vec<_> = self.links.iter().map(impaired).collect();
-            let most = counts.iter().copied().fold(1, usize::max);
-            for lane in (0..counts.len()).filter(|lane| counts[*lane] == most) {
+            let max_impaired = counts.iter().copied().fold(1, usize::max);
+            for lane in (0..counts.len()).filter(|lane| counts[*lane] == max_impaired) {
                 self.mark(lane, Severity::Plain, || text!("has its links back", "链路恢复"));
             }
             self.heal();
         }
     }
 
-    /// True when no node is down or paused, and no link is cut or slow.
+    /// Returns whether no node is down or paused, and no link is cut or slow.
     pub fn is_fault_free(&self) -> bool {
         self.lanes[self.first_node()..].iter().all(|lane| lane.down_since.or(lane.paused_since).is_none())
             && self.links.iter().flatten().all(|link| !link.is_cut && link.extra_delay.is_zero())
     }
 
-    /// Ends the span of a lane's crash or pause.
+    /// Ends a lane's crash or pause, and records its duration as a span in the diagram.
     pub fn end_outage(&mut self, lane: usize) {
         if let Some(since) = self.lanes[lane].down_since.take() {
             self.span(lane, since..self.now, Severity::Fault, || text!("down", "宕机"));
@@ -133,10 +133,10 @@ impl Sim<'_> {
     }
 
     fn partition(&mut self, groups: &[Vec<String>]) {
-        let places = groups.iter().enumerate().flat_map(|(place, group)| group.iter().map(move |name| (place, name)));
-        let placed: Vec<_> = places.filter_map(|(place, name)| Some((place, self.lane(name)?))).collect();
-        for &(own, lane) in &placed {
-            let others: Vec<_> = placed.iter().filter(|(place, _)| *place != own).map(|(_, other)| *other).collect();
+        let members = groups.iter().enumerate().flat_map(|(group_index, group)| group.iter().map(move |name| (group_index, name)));
+        let grouped_lanes: Vec<_> = members.filter_map(|(group_index, name)| Some((group_index, self.lane(name)?))).collect();
+        for &(lane_group, lane) in &grouped_lanes {
+            let others: Vec<_> = grouped_lanes.iter().filter(|(group_index, _)| *group_index != lane_group).map(|(_, other)| *other).collect();
             others.iter().for_each(|other| self.links[lane][*other].is_cut = true);
             let names: Vec<_> = others.iter().map(|other| self.lane_names[*other].as_str()).collect();
             let (en, zh) = (names.join(", "), names.join("、"));
@@ -144,23 +144,23 @@ impl Sim<'_> {
         }
     }
 
-    /// Slows the links between two names, or cuts them.
-    fn impair(&mut self, [from, to]: [&str; 2], by: Option<Duration>, words: &Text) {
+    /// Adds `delay` to the links from `from` to `to`, or cuts them if `delay` is `None`.
+    fn impair(&mut self, [from, to]: [&str; 2], delay: Option<Duration>, label: &Text) {
         let receivers = self.lanes_named(to);
         for from in self.lanes_named(from) {
             for &to in receivers.iter().filter(|to| **to != from) {
                 let link = &mut self.links[from][to];
-                link.is_cut = link.is_cut || by.is_none();
-                link.extra_delay = by.unwrap_or(link.extra_delay);
+                link.is_cut = link.is_cut || delay.is_none();
+                link.extra_delay = delay.unwrap_or(link.extra_delay);
             }
             if receivers != [from] {
-                self.mark(from, Severity::Fault, || words.clone());
+                self.mark(from, Severity::Fault, || label.clone());
             }
         }
     }
 }
 
-/// The far end of a link, in Chinese with the spaces that a Latin name needs.
+/// Returns the display name of a link's receiver. The Chinese text puts spaces around a Latin name.
 fn peer(name: &str) -> Text {
     match name {
         ALL => text!("the others", "其他各方"),

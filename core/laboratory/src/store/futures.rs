@@ -1,6 +1,6 @@
-//! The probability of a condition over time, from futures that are sampled at earlier moments of one run.
+//! Estimates the probability of a condition over time, by sampling futures (random continuations) from points in one run.
 //!
-//! A future keeps the state, the messages on their way, the timers and the script; all later draws are new.
+//! A future keeps the state, the messages in flight, the timers and the script; all later random draws are new.
 
 use super::Store;
 use super::sim::Sim;
@@ -8,46 +8,46 @@ use switchyard_base::clock::Time;
 use switchyard_base::rng::Rng;
 use switchyard_diagram::{Chance, Severity};
 
-/// The moments are the start and the ends of so many equal intervals.
+/// The number of equal intervals in the curve. The probability is estimated at the start and at the end of each interval.
 const INTERVALS: u64 = 20;
-/// What all futures together may cost, in the units of [`Sim::cost`]; a long run gets fewer samples.
+/// The total budget for all futures, in the units of [`Sim::cost`]. A long run gets fewer samples.
 const BUDGET: u64 = 2_500_000;
 const CAUSES_MAX: usize = 6;
 
 impl Store {
-    /// The chance of a condition at moments from the start of the run to where it first holds, or to the end.
+    /// Estimates the probability of `condition` at times from the start of the run until it first holds, or until the end.
     ///
     /// # Errors
-    /// What [`Self::check`] says, or that the condition is none of [`Self::conditions`].
+    /// Returns an error if [`Self::check`] fails or `condition` is not one of [`Self::conditions`].
     pub fn futures(&self, seed: u64, condition: &str, samples: u32) -> Result<Vec<Chance>, String> {
         self.check()?;
         let (condition, _) = self.parse_condition(condition)?;
-        let mut whole = Sim::with_recording(self, seed);
-        whole.run_to(Time::NEVER);
-        let end = self.first_moment(seed, condition).unwrap_or(whole.idle_since.unwrap_or(whole.now)).0.max(INTERVALS);
+        let mut full_run = Sim::with_recording(self, seed);
+        full_run.run_to(Time::NEVER);
+        let end = self.first_moment(seed, condition).unwrap_or(full_run.idle_since.unwrap_or(full_run.now)).0.max(INTERVALS);
         let mut sim = Sim::new(self, seed);
-        let mut sentences = whole.sentences().into_iter().peekable();
+        let mut sentences = full_run.sentences().into_iter().peekable();
         let mut curve = Vec::new();
-        for moment in 0..=INTERVALS {
-            let at = Time(end * moment / INTERVALS);
+        for interval in 0..=INTERVALS {
+            let at = Time(end * interval / INTERVALS);
             sim.run_to(at);
-            let mut causes: Vec<_> = std::iter::from_fn(|| sentences.next_if(|it| it.0 < at.0 as i64)).collect();
-            // Faults and breaches are kept before plain events, and later events before earlier ones.
+            let mut causes: Vec<_> = std::iter::from_fn(|| sentences.next_if(|sentence| sentence.0 < at.0 as i64)).collect();
+            // Prefer faults and violations to ordinary events, and later events to earlier ones.
             while causes.len() > CAUSES_MAX {
-                causes.remove(causes.iter().position(|(_, tone, _)| *tone == Severity::Plain).unwrap_or(0));
+                causes.remove(causes.iter().position(|(_, severity, _)| *severity == Severity::Plain).unwrap_or(0));
             }
-            let causes = causes.into_iter().map(|(.., words)| words).collect();
-            let mut chance = Chance { at: at.0 as i64, hits: 0, samples: 0, causes };
+            let causes = causes.into_iter().map(|(.., text)| text).collect();
+            let mut estimate = Chance { at: at.0 as i64, hits: 0, samples: 0, causes };
             let mut spent = 0;
-            while chance.samples < samples.max(1) && spent < BUDGET / (INTERVALS + 1) {
+            while estimate.samples < samples.max(1) && spent < BUDGET / (INTERVALS + 1) {
                 let mut future = sim.clone();
-                future.seed = Rng::at(seed, [u64::MAX - moment, chance.samples.into()]).bits();
+                future.seed = Rng::at(seed, [u64::MAX - interval, estimate.samples.into()]).bits();
                 future.run_to(Time::NEVER);
                 spent += future.cost();
-                chance.hits += u32::from(future.holds(condition));
-                chance.samples += 1;
+                estimate.hits += u32::from(future.holds(condition));
+                estimate.samples += 1;
             }
-            curve.push(chance);
+            curve.push(estimate);
         }
         Ok(curve)
     }

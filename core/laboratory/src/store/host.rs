@@ -1,7 +1,8 @@
-//! The host of a protocol's replicas: timers, a disk, and the effects that a handler leaves.
+//! Hosts a consensus protocol's replicas: provides timers and a disk, and carries out the effects of their handlers.
 //!
-//! It keeps the contract at the head of [`switchyard_consensus`]. Without a protocol one node applies each command at once,
-//! and its state is on its disk.
+//! The host follows the contract in the crate documentation of [`switchyard_consensus`]. If there is no protocol, a single node applies each command immediately, and its state is durable.
+//!
+//! A lane is the index of a participant (clients first, then nodes). Background traffic, such as heartbeats, is left out of recordings.
 
 use super::machine::{Command, StateMachine};
 use super::network::Packet;
@@ -19,11 +20,11 @@ use switchyard_consensus::{
 };
 use switchyard_diagram::{Severity, text};
 
-/// What the log holds.
+/// The payload of a log entry.
 #[derive(Debug, PartialEq, Eq, Hash)]
 pub(super) struct Proposal {
-    /// The call that it answers; 0 for the leader's own.
-    pub ticket: u64,
+    /// The ID of the client request, or 0 for a command that the leader issued itself.
+    /*>>request_id*/ pub ticket: u64,
     pub at: Time,
     pub command: Command,
 }
@@ -33,17 +34,18 @@ pub(super) type Message = AnyMessage<Arc<Proposal>, Arc<StateMachine>>;
 
 #[derive(Clone)]
 pub(super) struct Node {
-    /// None while it is down, and without a protocol.
+    /// The replica, or `None` if the node is down or there is no protocol.
     pub replica: Option<Replica>,
     storage: AnyStorage<Arc<Proposal>, Arc<StateMachine>>,
-    /// The effects of handlers that wait for the disk, each with whether it was idle, and when the last is due.
+    /// Batches of effects that wait for a disk sync, each with whether it is background traffic.
     pending_effects: VecDeque<(Vec<Effect<Replica>>, bool)>,
+    /// The time at which the last pending sync completes.
     synced_at: Time,
     pub machine: Arc<StateMachine>,
     pub applied: Index,
-    /// The last term in which it became the leader.
+    /// The last term in which this node became the leader.
     led_term: Option<Term>,
-    /// The calls that it has to answer, by their tickets.
+    /// The unanswered client requests, by request ID.
     pub accepted_calls: BTreeMap<u64, AcceptedCall>,
 }
 
@@ -108,7 +110,7 @@ impl Sim<'_> {
         &mut self.nodes[lane - self.clients.len()]
     }
 
-    /// True when the node takes itself for the leader.
+    /// Returns whether the node believes that it is the leader.
     pub fn is_leader(&self, lane: usize) -> bool {
         match &self.node(lane).replica {
             Some(replica) => replica.status().role == Role::Leader,
@@ -116,20 +118,20 @@ impl Sim<'_> {
         }
     }
 
-    /// The lane of the node that leads in the latest term.
+    /// Returns the lane of the leader with the highest term.
     pub fn leader(&self) -> Option<usize> {
         let lanes = self.first_node()..self.first_node() + self.nodes.len();
         let term = |lane: &usize| self.node(*lane).replica.as_ref().map(|replica| replica.status().term);
         lanes.filter(|lane| self.is_leader(*lane)).max_by_key(term)
     }
 
-    /// The leader, if it has applied all that earlier ones committed and no running node knows of a later term.
+    /// Returns the leader, if it has applied everything that earlier leaders committed and no running node knows of a later term.
     pub fn current_leader(&self) -> Option<&Node> {
         let latest = self.nodes.iter().filter_map(|node| Some(node.replica.as_ref()?.status().term)).max();
         Some(self.node(self.leader()?)).filter(|leader| leader.led_term == latest)
     }
 
-    /// Whether the replicas that the leader serves have its keys; none without a leader.
+    /// Returns whether the leader's replicas have the same data as the leader, or `None` if there is no current leader.
     pub fn logs_agree(&self) -> Option<bool> {
         let leader = self.current_leader()?;
         let agrees = |node: &Node| node.machine.etcd.keys() == leader.machine.etcd.keys();
@@ -142,43 +144,43 @@ impl Sim<'_> {
         self.store.control.as_ref().is_some_and(|control| control.key() == "primary_backup")
     }
 
-    pub fn on_peer_message(&mut self, (from, lane): (usize, usize), message: Message, is_idle: bool) {
+    pub fn on_peer_message(&mut self, (from, lane): (usize, usize), message: Message, is_background: bool) {
         let from = self.replica_id(from);
-        self.call_handler(lane, is_idle, |replica, out| replica.on_message(from, message, out));
+        self.call_handler(lane, is_background, |replica, out| replica.on_message(from, message, out));
     }
 
     pub fn on_timer(&mut self, lane: usize, timer: AnyTimer, number: u64) {
-        // A timer that was due during a pause may have been set anew by a message that waited before it.
+        // A timer that expired during a pause may have been reset by a message that was queued before it.
         if self.events.is_current(lane, timer, number) {
             self.call_handler(lane, timer.alarm() != Alarm::Election, |replica, out| replica.on_timer(timer, out));
         }
     }
 
     pub fn on_synced(&mut self, lane: usize) {
-        if let Some((effects, is_idle)) = self.node_mut(lane).pending_effects.pop_front() {
-            self.apply_effects(lane, effects, is_idle);
+        if let Some((effects, is_background)) = self.node_mut(lane).pending_effects.pop_front() {
+            self.apply_effects(lane, effects, is_background);
         }
     }
 
-    /// Calls a handler of a node's replica, and does what it wants done.
+    /// Calls a handler of a node's replica and carries out the resulting effects.
     pub fn call_handler(
         &mut self,
         lane: usize,
-        is_idle: bool,
+        is_background: bool,
         handler: impl FnOnce(&mut Replica, &mut Outbox<Replica>),
     ) {
         let Some(replica) = &mut self.node_mut(lane).replica else { return };
         let mut out = Outbox::without_notes();
         handler(replica, &mut out);
-        self.perform(lane, out, is_idle);
+        self.perform(lane, out, is_background);
     }
 
     fn replica_id(&self, lane: usize) -> ReplicaId {
         ReplicaId((lane - self.first_node()) as u8)
     }
 
-    /// Sets timers at once; the rest waits until what was written before it is durable.
-    fn perform(&mut self, lane: usize, out: Outbox<Replica>, is_idle: bool) {
+    /// Applies timer effects immediately, and the other effects once all earlier writes are durable.
+    fn perform(&mut self, lane: usize, out: Outbox<Replica>, is_background: bool) {
         let effects = out.into_effects();
         for effect in &effects {
             match *effect {
@@ -198,25 +200,25 @@ impl Sim<'_> {
         let now = self.now;
         let node = self.node_mut(lane);
         if node.pending_effects.is_empty() && sync.is_zero() {
-            return self.apply_effects(lane, effects, is_idle);
+            return self.apply_effects(lane, effects, is_background);
         }
         node.synced_at = node.synced_at.max(now) + sync;
-        node.pending_effects.push_back((effects, is_idle));
+        node.pending_effects.push_back((effects, is_background));
         let due = node.synced_at;
         self.events.push(due, DEFAULT_RANK, lane, Event::Synced);
     }
 
-    fn apply_effects(&mut self, lane: usize, effects: Vec<Effect<Replica>>, is_idle: bool) {
+    fn apply_effects(&mut self, lane: usize, effects: Vec<Effect<Replica>>, is_background: bool) {
         let mut snapshot = None;
         for effect in effects {
             match effect {
                 Effect::Persist(write) => Replica::write(&mut self.node_mut(lane).storage, write),
                 Effect::Send { to, message } => {
-                    self.send(lane, self.first_node() + to.index(), Packet::Peer { message, is_idle });
+                    self.send(lane, self.first_node() + to.index(), Packet::Peer { message, is_idle: is_background });
                 }
                 Effect::Apply { first, entries } => {
-                    for (place, entry) in entries.iter().enumerate() {
-                        self.apply(lane, first.plus(place), entry.command());
+                    for (offset, entry) in entries.iter().enumerate() {
+                        self.apply(lane, first.plus(offset), entry.command());
                     }
                 }
                 Effect::Lead { term } => {

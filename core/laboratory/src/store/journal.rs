@@ -1,4 +1,4 @@
-//! The journal of a run: always the history, and messages and marks only for a picture.
+//! The journal of a store run. It always records the operation history, and records messages and annotations only for a diagram.
 
 use super::machine::int;
 use super::sim::Sim;
@@ -10,21 +10,21 @@ use switchyard_base::order::Sort as _;
 use switchyard_diagram::{Mark, Message, Severity, Span, Text, ViolatedProperty, text};
 use switchyard_history::{Access, Action, History, Model, Operation, Outcome, Place, Value};
 
-/// A recording keeps the first so many messages, marks and spans.
+/// The maximum number of messages, of marks and of spans in a recording. Later ones are dropped.
 pub(super) const DRAWN_MAX: usize = 4_000;
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) enum JournalDetail {
     #[default]
     History,
-    Drawn,
+    /*>>Diagram*/ Drawn,
 }
 
 #[derive(Clone, Default)]
 pub(super) struct Journal {
     pub detail: JournalDetail,
     pub has_transactions: bool,
-    /// The history; an operation is unknown until it is answered.
+    /// The history. An operation's outcome is `Unknown` until it is answered.
     pub operations: Vec<Operation>,
     /// The operations as steps of a script.
     pub steps: Vec<Step>,
@@ -34,17 +34,19 @@ pub(super) struct Journal {
     /// The first violation of each safety property.
     pub violations: Vec<ViolatedProperty>,
     pub timeouts: usize,
-    /// By key and value, the place of each write in the store's order.
+    /// The position of each write in the store's write order, by key and value.
     pub write_ranks: BTreeMap<(String, u32), (u64, usize)>,
-    /// Writes whose place in the log another entry took after they were applied.
+    /// Writes whose log entry was replaced by another after they were applied.
     pub replaced_writes: BTreeSet<(String, u32)>,
-    /// How often a client got what it waited for, and the most clients that held it at once.
+    /// The number of times that a client acquired a lock, the leadership or a permit, or passed a barrier.
     pub grants: usize,
+    /// The maximum number of simultaneous holders.
     pub holders_max: usize,
-    /// The rounds of a barrier, each with a client that has come to it.
+    /// The arrivals at a barrier, as pairs of round and client.
     pub barrier_arrivals: BTreeSet<(u32, usize)>,
-    /// The highest token that the resource has taken with its client, and how many writes it has refused.
+    /// The highest fencing token that the resource has accepted, and the client that sent it.
     pub newest_writer: Option<(u64, usize)>,
+    /// The number of writes that the resource has refused.
     pub refused_writes: usize,
 }
 
@@ -53,7 +55,7 @@ impl Journal {
         Self { detail, has_transactions: store.has_transactions(), ..Self::default() }
     }
 
-    /// Notes a message that has not arrived yet, and gives its place.
+    /// Records a message that has not arrived yet. Returns its index, or `None` if it is not recorded.
     pub fn record_message(&mut self, (from, to): (usize, usize), sent: Time, label: &str) -> Option<usize> {
         (self.detail == JournalDetail::Drawn && self.messages.len() < DRAWN_MAX).then(|| {
             self.messages.push(Message { from, to, sent: sent.0 as i64, arrived: None, label: label.to_owned() });
@@ -63,13 +65,13 @@ impl Journal {
 }
 
 impl Sim<'_> {
-    /// Notes the call of an operation, and gives its place in the history.
+    /// Records the invocation of an operation and returns its index in the history.
     pub fn record_call(&mut self, client: usize, name: &'static str, key: &str, action: Action) -> usize {
         let key = if key.is_empty() { Value::Nil } else { key.into() };
         let called = self.now.0 as i64;
         let outcome = Outcome::Unknown;
-        let place = Place::default();
-        self.journal.operations.push(Operation { client, name, key, action, outcome, called, answered: None, place });
+        let location = Place::default();
+        self.journal.operations.push(Operation { client, name, key, action, outcome, called, answered: None, place: location });
         self.journal.operations.len() - 1
     }
 
@@ -85,27 +87,27 @@ impl Sim<'_> {
         }
     }
 
-    pub fn mark(&mut self, lane: usize, tone: Severity, words: impl FnOnce() -> Text) {
+    pub fn mark(&mut self, lane: usize, severity: Severity, label: impl FnOnce() -> Text) {
         if self.journal.detail == JournalDetail::Drawn && self.journal.marks.len() < DRAWN_MAX {
-            self.journal.marks.push(Mark { lane, at: self.now.0 as i64, text: words(), tone });
+            self.journal.marks.push(Mark { lane, at: self.now.0 as i64, text: label(), tone: severity });
         }
     }
 
-    pub fn span(&mut self, lane: usize, during: Range<Time>, tone: Severity, words: impl FnOnce() -> Text) {
+    pub fn span(&mut self, lane: usize, during: Range<Time>, severity: Severity, label: impl FnOnce() -> Text) {
         if self.journal.detail == JournalDetail::Drawn && self.journal.spans.len() < DRAWN_MAX {
             let from = during.start.0 as i64;
             let to = during.end.0 as i64;
-            self.journal.spans.push(Span { lane, from, to, text: words(), tone });
+            self.journal.spans.push(Span { lane, from, to, text: label(), tone: severity });
         }
     }
 
-    pub fn record_violation(&mut self, promise: &'static str, text: Text) {
-        if self.journal.violations.iter().all(|broken| broken.promise != promise) {
-            self.journal.violations.push(ViolatedProperty { promise, at: self.now.0 as i64, text });
+    pub fn record_violation(&mut self, property: &'static str, text: Text) {
+        if self.journal.violations.iter().all(|violation| violation.promise != property) {
+            self.journal.violations.push(ViolatedProperty { promise: property, at: self.now.0 as i64, text });
         }
     }
 
-    /// None for the recipes whose safety property no checker of histories has.
+    /// Returns the history, or `None` for the recipes whose safety property has no history checker.
     pub fn history(&self) -> Option<History> {
         let (model, initial) = match self.store.recipe.as_ref().map(|recipe| recipe.kind) {
             Some(Kind::Semaphore | Kind::Barrier) => return None,
@@ -118,35 +120,35 @@ impl Sim<'_> {
         Some(History { model, initial, clients, operations: self.journal.operations.clone(), decimals: 0 })
     }
 
-    /// Calls, answers and marks as sentences in the order of time, each with its moment and how it stands out.
+    /// Returns the calls, replies and marks as sentences in time order, each with its time and severity.
     pub fn sentences(&self) -> Vec<(i64, Severity, Text)> {
         let mut calls = Vec::new();
         let mut answers = Vec::new();
         let entries =
-            self.journal.operations.iter().filter(|it| !matches!(it.action, Action::Acquire | Action::Release));
+            self.journal.operations.iter().filter(|operation| !matches!(operation.action, Action::Acquire | Action::Release));
         for entry in entries {
             let name = &self.lane_names[entry.client];
-            let what = format_call(entry);
-            calls.push((entry.called, Severity::Plain, text!("{name} calls {what}", "{name} 发起 {what}")));
-            let words = match &entry.outcome {
-                Outcome::Ok(Value::Nil) => text!("{name}'s {what} is answered", "{name} 的 {what} 得到应答"),
-                Outcome::Ok(value) => text!("{name}'s {what} returns {value}", "{name} 的 {what} 返回 {value}"),
-                Outcome::Failed | Outcome::Unknown => text!("{name}'s {what} is refused", "{name} 的 {what} 被拒绝"),
+            let call = format_call(entry);
+            calls.push((entry.called, Severity::Plain, text!("{name} calls {call}", "{name} 发起 {call}")));
+            let reply_text = match &entry.outcome {
+                Outcome::Ok(Value::Nil) => text!("{name}'s {call} is answered", "{name} 的 {call} 得到应答"),
+                Outcome::Ok(value) => text!("{name}'s {call} returns {value}", "{name} 的 {call} 返回 {value}"),
+                Outcome::Failed | Outcome::Unknown => text!("{name}'s {call} is refused", "{name} 的 {call} 被拒绝"),
             };
-            answers.extend(entry.answered.map(|at| (at, Severity::Plain, words)));
+            answers.extend(entry.answered.map(|at| (at, Severity::Plain, reply_text)));
         }
         let marks = self.journal.marks.iter().map(|mark| {
             let name = &self.lane_names[mark.lane];
             let Text { en, zh } = &mark.text;
             (mark.at, mark.tone, text!("{name} {en}", "{name} {zh}"))
         });
-        let mut all: Vec<_> = marks.chain(answers).chain(calls).collect();
-        all.order_by_key(|(at, ..)| *at);
-        let timed = |(at, tone, Text { en, zh }): (i64, Severity, Text)| {
+        let mut events: Vec<_> = marks.chain(answers).chain(calls).collect();
+        events.order_by_key(|(at, ..)| *at);
+        let timed = |(at, severity, Text { en, zh }): (i64, Severity, Text)| {
             let time = Duration((at as u64 + 50) / 100 * 100);
-            (at, tone, text!("At {time}, {en}.", "{time} 时，{zh}。"))
+            (at, severity, text!("At {time}, {en}.", "{time} 时，{zh}。"))
         };
-        all.into_iter().map(timed).collect()
+        events.into_iter().map(timed).collect()
     }
 }
 

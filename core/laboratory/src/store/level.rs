@@ -8,35 +8,35 @@ use switchyard_history::session::Guarantee;
 use switchyard_history::staleness::Bound;
 use switchyard_history::{Consistency, Question, Work};
 
-/// A consistency model. Each variant says how a read on a log is served; writes always go through the leader.
+/// A consistency model. Each variant defines how a log-based store serves reads; writes always go through the leader.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Level {
-    /// By the leader, once it has confirmed that it leads.
+    /// Reads are served by the leader, once it has confirmed its leadership.
     #[default]
     Linearizable,
-    /// By any replica that has the highest revision of the store that the client has seen.
+    /// Reads are served by any replica that has the highest store revision that the client has seen.
     Sequential,
-    /// By any replica that has the writes which the client has read; the client lays its own writes over the answer.
+    /// Reads are served by any replica that has the writes which the client has read. The client overlays its own writes on the reply.
     Causal,
     /// All four session guarantees, served like `Causal`.
     Session,
-    /// By any replica that has the client's last write.
+    /// Reads are served by any replica that has the client's last write.
     ReadYourWrites,
-    /// By any replica that has the writes which the client has read.
+    /// Reads are served by any replica that has the writes which the client has read.
     MonotonicReads,
-    /// By any replica: a prefix of the log has each client's writes in order.
+    /// Reads are served by any replica, since every prefix of the log has each client's writes in order.
     MonotonicWrites,
-    /// By any replica: a prefix of the log has whatever was read before its writes.
+    /// Reads are served by any replica, since a log prefix that has a write also has whatever was read before that write.
     WritesFollowReads,
-    /// By any replica that has an entry proposed at most `staleness` before the call.
+    /// Reads are served by any replica that has an entry proposed at most `staleness` before the call.
     BoundedStaleness,
-    /// By any replica, at once.
+    /// Reads are served immediately by any replica.
     Eventual,
 }
 
 impl Level {
-    /// All, the strongest first.
+    /// All levels, strongest first.
     pub const ALL: [Self; 10] = [
         Self::Linearizable,
         Self::Sequential,
@@ -50,7 +50,7 @@ impl Level {
         Self::Eventual,
     ];
 
-    /// What the checker is asked. Eventual consistency is a claim about replicas, which a history does not show.
+    /// Returns the query for the history checker, or `None` for eventual consistency, which concerns replica state that a history does not show.
     pub(super) fn question(self, staleness: Duration, work: Work) -> Option<Question> {
         let consistency = match self {
             Self::Linearizable => Consistency::Linearizable,
@@ -67,7 +67,7 @@ impl Level {
         Some(Question { consistency, bound: Bound { versions: None, behind: Some(staleness.0 as i64) }, work })
     }
 
-    /// The nearest model that promises more.
+    /// Returns the next stronger model, if any.
     pub(super) fn stronger(self) -> Option<Self> {
         Some(match self {
             Self::Linearizable => return None,
@@ -77,12 +77,12 @@ impl Level {
         })
     }
 
-    /// True when its checker knows only reads and writes of single keys.
+    /// Returns whether this level's checker supports only reads and writes of single keys.
     pub(super) fn needs_plain_operations(self) -> bool {
         !matches!(self, Self::Linearizable | Self::Sequential | Self::Eventual)
     }
 
-    /// The condition that a run does not keep it.
+    /// Returns the text of the search condition that a run violates this level.
     pub(super) fn violation_text(self) -> Text {
         let (en, zh) = match self {
             Self::Linearizable => ("not linearizable", "不满足线性一致性"),

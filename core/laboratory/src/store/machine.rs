@@ -1,7 +1,6 @@
 //! The replicated state machine: commands of clients, translated for etcd's data model or for ZooKeeper's.
 //!
-//! A recipe works in one directory whose items have an order: that of their create revisions in etcd, that of their
-//! sequence numbers in ZooKeeper. The machine has no clock; a leader ends a session by proposing [`Command::ExpireSession`].
+//! A coordination recipe (a lock, queue or similar) works in one directory, whose items are ordered by create revision in etcd and by sequence number in ZooKeeper. The state machine has no clock; a leader ends a session by proposing [`Command::ExpireSession`].
 
 use super::Style;
 use super::script::Op;
@@ -14,12 +13,12 @@ use switchyard_history::Value;
 use switchyard_history::store::etcd::{self, Compare, Etcd, Request, Revision, Target};
 use switchyard_history::store::zookeeper::{self, Answer, Mode, ZooKeeper};
 
-/// The directory of a recipe. Its own data are the configuration.
+/// The directory that recipes use. The configuration recipe stores its value at this path itself.
 const DIRECTORY: &str = "/recipe";
-/// Every read of ZooKeeper's tree leaves a watch; one that is not wanted is left by this session, which ends at once.
+/// A throwaway session ID. Every read of the ZooKeeper tree sets a watch, so reads that need none use this session, which is closed immediately.
 const UNWATCHED: usize = usize::MAX;
 
-/// A lease of etcd or a session of ZooKeeper, and the name of its watch.
+/// An etcd lease or a ZooKeeper session, which also identifies the client's watch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Session {
     pub client: u8,
@@ -29,35 +28,35 @@ pub(super) struct Session {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Command {
     Data(Op),
-    /// Changes nothing but [`Machine::closed_timestamp`].
+    /// Changes nothing but [`StateMachine::closed_timestamp`].
     Tick,
     OpenSession(Session),
     RenewSession(Session),
     CloseSession(Session),
-    /// The mistake `release_any`: deletes the first item, whichever session owns it, and closes the session.
+    /// Deletes the first item, whichever session owns it, and closes the session. Used by the injected bug `release_any`.
     Unlock(Session),
     /// Closes the session, unless it was renewed after the renewal with this number.
     ExpireSession(Session, u64),
-    /// Adds an item unless one has the name, so that it can be sent again. One with an owner ends with that session.
+    /// Adds an item unless one with this name exists, so that retrying is safe. An item with an `owner` is deleted when that session ends.
     Create {
         name: String,
         value: u32,
         owner: Option<Session>,
     },
-    /// The items in order; a session watches them from here on.
+    /// Lists the items in order. The session, if any, starts watching them.
     List(Option<Session>),
-    /// Whether an item exists; the session watches it.
+    /// Checks whether an item exists, and makes the session watch it.
     Exists(Session, String),
     Delete(String),
     PublishConfig(u32),
-    /// The configuration; the session watches it.
+    /// Reads the configuration, and makes the session watch it.
     FetchConfig(Session),
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Reply {
     pub succeeded: bool,
-    /// The store's, afterwards.
+    /// The store's revision after the command.
     pub revision: Revision,
     pub items: Vec<Item>,
 }
@@ -67,19 +66,19 @@ pub(super) struct Reply {
 pub(super) struct Item {
     pub path: String,
     pub value: u32,
-    /// The revision of its last write, or its sequence number plus 1.
+    /// The revision of the item's last write (etcd), or its sequence number plus 1 (ZooKeeper).
     pub order: i64,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct StateMachine {
     pub etcd: Etcd,
-    /// There in ZooKeeper's style, where it holds the recipe.
+    /// The tree that holds the recipe's data, present only with `Style::ZooKeeper`.
     tree: Option<ZooKeeper>,
     /// The open sessions, each with the number of its last renewal.
     pub sessions: BTreeMap<Session, u64>,
     renewals: u64,
-    /// When the last entry was proposed. Every write that was answered before then is applied.
+    /// The time at which the last entry was proposed. Every write that was answered before then has been applied.
     pub closed_timestamp: Time,
 }
 
@@ -112,8 +111,8 @@ impl Command {
         }
     }
 
-    /// True for what is sent on a timer whether or not anything happens; a recording leaves it out.
-    pub fn is_idle(&self) -> bool {
+    /// Returns whether the command is periodic background traffic, which recordings omit.
+    /*>>is_background*/ pub fn is_idle(&self) -> bool {
         matches!(self, Self::Tick | Self::RenewSession(_))
     }
 }
@@ -173,14 +172,14 @@ fn apply_to_etcd(store: &mut Etcd, command: &Command, woken: &mut Vec<usize>) ->
     let mut run = |store: &mut Etcd, command| {
         let answer = store.apply(command).unwrap_or_default();
         woken.extend(answer.events.iter().map(|(watch, _)| *watch as usize));
-        // Watches begin at the present, so no past is kept.
+        // Watches start at the current revision, so old revisions can be discarded.
         let _ = store.apply(etcd::Command::Compact(store.revision()));
         answer
     };
-    let next = store.revision() + 1;
-    let watch = |session: &Session, prefix: &str| etcd::Command::Watch(session.client.into(), prefix.to_owned(), next);
+    let next_revision = store.revision() + 1;
+    let watch = |session: &Session, prefix: &str| etcd::Command::Watch(session.client.into(), prefix.to_owned(), next_revision);
     let lease = |session: &Session| session.id() as i64;
-    let all = |store: &Etcd| store.keys().iter().map(|(key, entry)| item(key, entry)).collect::<Vec<_>>();
+    let all_items = |store: &Etcd| store.keys().iter().map(|(key, entry)| item(key, entry)).collect::<Vec<_>>();
     match command {
         Command::Data(op) => {
             let answer = run(store, transaction(op));
@@ -200,7 +199,7 @@ fn apply_to_etcd(store: &mut Etcd, command: &Command, woken: &mut Vec<usize>) ->
         }
         Command::List(session) => {
             session.iter().for_each(|session| drop(run(store, watch(session, DIRECTORY))));
-            let mut items = all(store);
+            let mut items = all_items(store);
             items.order_by_key(|item| item.order);
             return (true, items);
         }
@@ -210,14 +209,14 @@ fn apply_to_etcd(store: &mut Etcd, command: &Command, woken: &mut Vec<usize>) ->
         }
         Command::Delete(path) => {
             run(store, etcd::Command::Single(Request::Delete(path.clone())));
-            return (store.revision() == next, Vec::new());
+            return (store.revision() == next_revision, Vec::new());
         }
         Command::PublishConfig(value) => {
             run(store, etcd::Command::Single(Request::Put(DIRECTORY.to_owned(), int(*value), None)));
         }
         Command::FetchConfig(session) => {
             run(store, watch(session, DIRECTORY));
-            return (true, all(store));
+            return (true, all_items(store));
         }
     }
     (true, Vec::new())
@@ -270,6 +269,7 @@ fn apply_to_tree(tree: &mut ZooKeeper, command: &Command, woken: &mut Vec<usize>
         _ => {}
     }
     tree.close(UNWATCHED, &mut events);
+    // The low byte of a session ID is the client (see `Session::id`).
     woken.extend(events.iter().filter(|event| event.session != UNWATCHED).map(|event| event.session & 0xff));
     (succeeded, items)
 }

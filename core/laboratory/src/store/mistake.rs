@@ -1,7 +1,6 @@
-//! The key `mistake` of a recipe.
+//! Serialises a recipe's `mistake` key, which injects a bug.
 //!
-//! [`Recipe`] is released and takes no more fields. So the mistake, which only a lock has, is kept as a value of `permits`, which
-//! a lock ignores and no valid recipe has. Files have it as a key of its own.
+//! [`Recipe`] is public API and cannot gain fields. Only a lock has a `mistake`, and a lock ignores `permits`, so the bug is encoded as an otherwise invalid value of `permits`. In files it is a separate key.
 
 use super::settings::{is_millis, is_number};
 use super::{Kind, Recipe, Style};
@@ -12,13 +11,13 @@ use switchyard_scenario::is_default;
 const RELEASE_ANY: u32 = u32::MAX;
 
 impl Recipe {
-    /// True with `mistake: release_any`: a client releases the lock without checking that it is still the holder.
+    /// Returns whether `mistake: release_any` is set: a client releases the lock without checking that it is still the holder.
     pub fn releases_any(&self) -> bool {
         self.permits == RELEASE_ANY
     }
 }
 
-/// A recipe as a file has it.
+/// The serialised form of a [`Recipe`].
 #[derive(Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields, rename = "Recipe")]
 pub(super) struct RawRecipe {
@@ -68,8 +67,8 @@ impl From<Recipe> for RawRecipe {
 }
 
 impl From<RawRecipe> for Recipe {
-    fn from(written: RawRecipe) -> Self {
-        let RawRecipe { kind, style, rounds, ttl, hold, permits, fencing, step_down, mistake } = written;
+    fn from(raw: RawRecipe) -> Self {
+        let RawRecipe { kind, style, rounds, ttl, hold, permits, fencing, step_down, mistake } = raw;
         let permits = if mistake == Mistake::ReleaseAny { RELEASE_ANY } else { permits.min(RELEASE_ANY - 1) };
         Self { kind, style, rounds, ttl, hold, permits, fencing, step_down }
     }

@@ -1,4 +1,4 @@
-//! Links and what travels on them. A cut takes the messages that are sent while it lasts.
+//! The links and packets of a store simulation. A cut link loses the messages sent during the cut, except on ordered connections, which hold them back.
 
 use super::call::ReadTarget;
 use super::host::Message;
@@ -13,14 +13,15 @@ use switchyard_consensus::Settings as _;
 pub(super) struct Link {
     pub is_cut: bool,
     pub extra_delay: Duration,
-    /// On a connection: when the last message arrives, and what waits for the end of a cut.
+    /// The arrival time of the last message on an ordered connection.
     last_arrival: Time,
+    /// The packets of an ordered connection that wait for a cut to end.
     backlog: Vec<Packet>,
 }
 
 #[derive(Clone)]
 pub(super) enum Packet {
-    /// Quorums. An `op` is a place in the history.
+    /// A quorum client's request for a key's versions. In all packets, `op` is the operation's index in the history.
     Query {
         op: usize,
         key: String,
@@ -29,7 +30,7 @@ pub(super) enum Packet {
         op: usize,
         versions: Vec<Version>,
     },
-    /// A read repair has no operation. `home` is the replica for which the receiver stands in.
+    /// A request to store versions. `op` is `None` for a read repair. In a hinted write, `home` is the replica that the receiver substitutes for.
     Put {
         op: Option<usize>,
         key: String,
@@ -47,28 +48,28 @@ pub(super) enum Packet {
         key: String,
         versions: Vec<Version>,
     },
-    /// The log. A message is idle when a heartbeat or an idle command caused it.
+    /// A message of the consensus protocol. It is background traffic if a heartbeat or a periodic command caused it.
     Peer {
         message: Message,
-        is_idle: bool,
+        /*>>is_background*/ is_idle: bool,
     },
     ClientRequest {
-        ticket: u64,
+        /*>>request_id*/ ticket: u64,
         command: Command,
         read_target: ReadTarget,
     },
     Reply {
-        ticket: u64,
+        /*>>request_id*/ ticket: u64,
         reply: Reply,
-        is_idle: bool,
+        /*>>is_background*/ is_idle: bool,
     },
     NotLeader {
-        ticket: u64,
+        /*>>request_id*/ ticket: u64,
         leader: Option<usize>,
-        is_idle: bool,
+        /*>>is_background*/ is_idle: bool,
     },
     Notify,
-    /// The resource behind a lock.
+    /// A write to the resource that a lock protects.
     ResourceWrite {
         op: usize,
         token: u64,
@@ -99,9 +100,9 @@ impl Packet {
         }
     }
 
-    fn is_idle(&self) -> bool {
+    /*>>is_background*/ fn is_idle(&self) -> bool {
         match self {
-            Self::Peer { is_idle, .. } | Self::Reply { is_idle, .. } | Self::NotLeader { is_idle, .. } => *is_idle,
+            Self::Peer { is_idle: is_background, .. } | Self::Reply { is_idle: is_background, .. } | Self::NotLeader { is_idle: is_background, .. } => *is_background,
             Self::ClientRequest { command, .. } => command.is_idle(),
             _ => false,
         }
@@ -130,10 +131,10 @@ impl Sim<'_> {
         self.events.push(arrival, DEFAULT_RANK, to, Event::Deliver { from, sent: self.now, message_index, packet });
     }
 
-    pub fn on_packet(&mut self, (from, to): (usize, usize), sent: Time, line: Option<usize>, packet: Packet) {
+    pub fn on_packet(&mut self, (from, to): (usize, usize), sent: Time, message_index: Option<usize>, packet: Packet) {
         let label = packet.label();
-        let is_idle = packet.is_idle();
-        let marks = self.journal.marks.len();
+        let is_background = packet.is_idle();
+        let marks_before = self.journal.marks.len();
         match packet {
             Packet::Query { op, key } => self.on_query((from, to), op, &key),
             Packet::QueryReply { op, versions } => self.on_query_reply((from, to), op, versions),
@@ -147,24 +148,24 @@ impl Sim<'_> {
                 self.send(to, from, Packet::HandedOff { key, versions });
             }
             Packet::HandedOff { key, versions } => self.on_handed_off((from, to), key, &versions),
-            Packet::Peer { message, is_idle } => self.on_peer_message((from, to), message, is_idle),
-            Packet::ClientRequest { ticket, command, read_target } => {
-                self.on_client_request((from, to), ticket, command, read_target)
+            Packet::Peer { message, is_idle: is_background } => self.on_peer_message((from, to), message, is_background),
+            Packet::ClientRequest { ticket: request_id, command, read_target } => {
+                self.on_client_request((from, to), request_id, command, read_target)
             }
-            Packet::Reply { ticket, reply, .. } => self.on_reply(ticket, Some(reply)),
-            Packet::NotLeader { ticket, leader, .. } => self.on_not_leader(ticket, leader),
+            Packet::Reply { ticket: request_id, reply, .. } => self.on_reply(request_id, Some(reply)),
+            Packet::NotLeader { ticket: request_id, leader, .. } => self.on_not_leader(request_id, leader),
             Packet::Notify => self.on_notify(to),
             Packet::ResourceWrite { op, token } => self.on_resource_write((from, to), op, token),
             Packet::ResourceReply { op, is_accepted } => self.on_resource_reply(to, op, Some(is_accepted)),
         }
-        // A heartbeat that tells of a commit is worth drawing after all.
-        let has_told = is_idle && self.journal.marks.len() > marks;
-        if let Some(line) = if has_told { self.journal.record_message((from, to), sent, label) } else { line } {
-            self.journal.messages[line].arrived = Some(self.now.0 as i64);
+        // Draw a background message after all if it had a visible effect, as when a heartbeat announces a commit.
+        let had_visible_effect = is_background && self.journal.marks.len() > marks_before;
+        if let Some(message_index) = if had_visible_effect { self.journal.record_message((from, to), sent, label) } else { message_index } {
+            self.journal.messages[message_index].arrived = Some(self.now.0 as i64);
         }
     }
 
-    /// Mends every link; connections send again what a cut has held up.
+    /// Restores every link. Ordered connections resend the packets that a cut held back.
     pub fn heal(&mut self) {
         for (from, to) in pairs(self.lane_names.len()) {
             let link = &mut self.links[from][to];
@@ -174,7 +175,7 @@ impl Sim<'_> {
         }
     }
 
-    /// A crash ends the connections of a lane.
+    /// Drops the backlog of all connections of the crashed participant at index `lane`.
     pub fn disconnect(&mut self, lane: usize) {
         for other in 0..self.lane_names.len() {
             self.links[lane][other].backlog.clear();

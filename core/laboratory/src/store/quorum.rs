@@ -1,6 +1,6 @@
 //! Replication without a leader (DeCandia et al., *Dynamo*, 2007), coordinated by the client.
 //!
-//! A key lives on the first `n` nodes of its walk round the ring. A write goes to all of them and waits for `w`; a read
+//! A key lives on the first `n` nodes of its preference list, its home replicas. A write goes to all of them and waits for `w`; a read
 //! waits for `r` and returns the newest. With `write_back` both have two phases, query and store (Attiya, Bar-Noy and
 //! Dolev 1995), and `r + w > n` then makes the register linearizable. Anti-entropy and deletes are left out.
 
@@ -16,46 +16,46 @@ use switchyard_diagram::{Severity, Text, text};
 use switchyard_history::store::version_vector::Clock;
 use switchyard_history::{Outcome, Value};
 
-/// How often a node tries to hand its hints over.
+/// The interval at which a node retries hinted handoff.
 const HANDOFF_INTERVAL: Duration = Duration::from_millis(100);
 
 #[derive(Clone, PartialEq, Eq)]
 pub(super) struct Version {
     pub value: u32,
-    /// The client's clock, or with write-back a counter; then the write's place in the history, which breaks ties.
+    /// The client's clock (or a counter, with write-back), followed by the write's index in the history to break ties.
     pub stamp: (u64, usize),
-    /// The writes that its client knew of, with one entry for each client. Only vectors act on it.
+    /// The writes that the writing client knew of, with one entry per client. Only `Versions::Vectors` uses it to resolve conflicts.
     pub vector_clock: Arc<Clock>,
 }
 
-/// What is kept of a key. Invariant: in the order of their stamps, and none replaces another.
+/// The stored versions of a key. Invariant: sorted by `stamp`, and none supersedes another.
 pub(super) type Siblings = Vec<Version>;
 
 #[derive(Clone, Default)]
 pub(super) struct QuorumState {
-    /// By node and key. Like the hints it is on disk.
+    /// The stored versions, by node and key. Like the hints, they survive a crash.
     pub data: Vec<BTreeMap<String, Siblings>>,
-    /// By node, what it keeps for a replica's lane and a key.
+    /// The hinted writes that each node holds, by the home replica's lane (participant index) and the key.
     pub hints: Vec<BTreeMap<(usize, String), Siblings>>,
-    /// By client and key, what it has read and written.
+    /// The vector clock of everything that a client has read and written, by client and key.
     contexts: BTreeMap<(usize, String), Clock>,
-    /// By their places in the history.
+    /// The state of each operation, by its index in the history.
     rounds: Vec<Round>,
     /// Every write with its key.
     pub all_writes: Vec<(String, Version)>,
 }
 
-/// One operation.
+/// The coordinating client's state for one operation.
 #[derive(Clone, Default)]
 struct Round {
     key: String,
-    /// What a write is to write.
+    /// The value to write, or `None` for a read.
     value: Option<u32>,
     is_storing: bool,
     /// The lanes that have answered in this phase.
     answered: BTreeSet<usize>,
-    /// What the replicas that answered a read had, until they are repaired.
-    found: Vec<(usize, Siblings)>,
+    /// The versions that each replica returned, updated when the replica is repaired.
+    /*>>replies*/ found: Vec<(usize, Siblings)>,
     newest: Siblings,
 }
 
@@ -71,7 +71,7 @@ impl<'a> Sim<'a> {
         self.store.quorum.as_ref().expect("only a store with quorums sends their messages")
     }
 
-    /// The lanes of all nodes in the order in which a key prefers them; x begins at n1.
+    /// Returns the lanes of all nodes in ring order, starting at the position of `key`. The key `x` starts at n1.
     pub fn preference_list(&self, key: &str) -> impl Iterator<Item = usize> + use<> {
         let first = self.first_node();
         let ring = self.quorum().ring_size();
@@ -79,8 +79,8 @@ impl<'a> Sim<'a> {
         (0..ring).map(move |step| first + (start + step) % ring)
     }
 
-    pub fn begin_quorum_round(&mut self, client: usize, op: usize, asked: Op) {
-        let (key, value) = match asked {
+    pub fn begin_quorum_round(&mut self, client: usize, op: usize, operation: Op) {
+        let (key, value) = match operation {
             Op::Read(key) => (key, None),
             Op::Write(key, value) => (key, Some(value)),
             Op::Cas(_) | Op::Transaction(_) => unreachable!("the check refuses them with quorums"),
@@ -89,8 +89,8 @@ impl<'a> Sim<'a> {
         self.schedule_after(self.store.clients.timeout, client, Event::Deadline(op));
         match value {
             Some(value) if !self.quorum().write_back => {
-                let ahead = self.quorum().ahead.get(&self.lane_names[client]).copied().unwrap_or_default();
-                self.write(client, op, value, (self.now + ahead).0);
+                let clock_offset = self.quorum().ahead.get(&self.lane_names[client]).copied().unwrap_or_default();
+                self.write(client, op, value, (self.now + clock_offset).0);
             }
             _ => self.begin_phase(client, op),
         }
@@ -145,20 +145,20 @@ impl<'a> Sim<'a> {
         }
     }
 
-    /// A node stores versions as a replica, or as a hint for `home`.
+    /// Stores `versions` at a node, either as a replica or as a hint for `home`.
     pub fn store_versions(&mut self, lane: usize, home: Option<usize>, key: &str, versions: &[Version]) {
         let node = lane - self.first_node();
         let rule = self.quorum().versions;
         if home.is_some() && self.quorum_state.hints[node].is_empty() {
             self.schedule_after(HANDOFF_INTERVAL, lane, Event::Handoff);
         }
-        let kept = match home {
+        let stored = match home {
             Some(home) => self.quorum_state.hints[node].entry((home, key.to_owned())).or_default(),
             None => self.quorum_state.data[node].entry(key.to_owned()).or_default(),
         };
-        self.work += (kept.len() + versions.len()) as u64;
-        if merge(kept, versions, rule) {
-            let value = read_value(kept);
+        self.work += (stored.len() + versions.len()) as u64;
+        if merge(stored, versions, rule) {
+            let value = read_value(stored);
             let home = home.map(|home| self.lane_names[home].clone());
             self.mark(lane, Severity::Plain, || match home {
                 Some(home) => text!("keeps {key} = {value} for {home}", "替 {home} 暂存 {key} = {value}"),
@@ -167,11 +167,11 @@ impl<'a> Sim<'a> {
         }
     }
 
-    /// The next nodes of the walk stand in for the replicas that are silent.
+    /// Sends the request to the next nodes of the preference list, in place of the replicas that have not replied (sloppy quorum).
     pub fn on_quorum_timeout(&mut self, client: usize, op: usize) {
         let round = &self.quorum_state.rounds[op];
-        let walk: Vec<_> = self.preference_list(&round.key).collect();
-        let (homes, spares) = walk.split_at(self.quorum().n as usize);
+        let preferred: Vec<_> = self.preference_list(&round.key).collect();
+        let (homes, spares) = preferred.split_at(self.quorum().n as usize);
         let silent: Vec<_> = homes.iter().copied().filter(|home| !round.answered.contains(home)).collect();
         if self.is_open(client, op) {
             silent.into_iter().zip(spares).for_each(|(home, spare)| self.request(client, op, *spare, Some(home)));
@@ -196,7 +196,7 @@ impl<'a> Sim<'a> {
     pub fn on_handed_off(&mut self, (home, lane): (usize, usize), key: String, versions: &[Version]) {
         let node = lane - self.first_node();
         let hint = (home, key);
-        if self.quorum_state.hints[node].get(&hint).is_some_and(|kept| kept == versions) {
+        if self.quorum_state.hints[node].get(&hint).is_some_and(|stored| stored == versions) {
             self.quorum_state.hints[node].remove(&hint);
         }
     }
@@ -241,11 +241,11 @@ impl<'a> Sim<'a> {
         if !self.quorum().read_repair {
             return;
         }
-        let Round { key, newest, found, .. } = self.quorum_state.rounds[op].clone();
+        let Round { key, newest, found: replies, .. } = self.quorum_state.rounds[op].clone();
         let homes: Vec<_> = self.preference_list(&key).take(self.quorum().n as usize).collect();
-        for (place, (lane, versions)) in found.iter().enumerate() {
+        for (index, (lane, versions)) in replies.iter().enumerate() {
             if *versions != newest && homes.contains(lane) {
-                self.quorum_state.rounds[op].found[place].1.clone_from(&newest);
+                self.quorum_state.rounds[op].found[index].1.clone_from(&newest);
                 self.send(
                     client,
                     *lane,
@@ -264,29 +264,29 @@ impl<'a> Sim<'a> {
     }
 }
 
-/// Adds the versions that nothing kept replaces, and drops what they replace. True when that changed anything.
-pub(super) fn merge(kept: &mut Siblings, versions: &[Version], rule: Versions) -> bool {
+/// Adds the `versions` that nothing in `stored` supersedes, and removes those that they supersede. Returns whether `stored` changed.
+pub(super) fn merge(stored: &mut Siblings, versions: &[Version], rule: Versions) -> bool {
     let replaces = |new: &Version, old: &Version| match rule {
         Versions::LastWriterWins => new.stamp >= old.stamp,
         Versions::Vectors => new.vector_clock.covers(&old.vector_clock),
     };
     let mut has_changed = false;
     for version in versions {
-        let is_kept = kept.iter().any(|old| old.stamp == version.stamp);
-        if !is_kept && !kept.iter().any(|old| replaces(old, version)) {
-            kept.retain(|old| !replaces(version, old));
-            kept.insert(kept.partition_point(|old| old.stamp < version.stamp), version.clone());
+        let is_stored = stored.iter().any(|old| old.stamp == version.stamp);
+        if !is_stored && !stored.iter().any(|old| replaces(old, version)) {
+            stored.retain(|old| !replaces(version, old));
+            stored.insert(stored.partition_point(|old| old.stamp < version.stamp), version.clone());
             has_changed = true;
         }
     }
     has_changed
 }
 
-/// What a read returns: 0 for nothing, and a list for siblings.
+/// Returns the result of a read: 0 if there is no version, and a list if there are siblings.
 pub(super) fn read_value(versions: &[Version]) -> Value {
     match versions {
         [] => int(0),
-        [one] => int(one.value),
+        [version] => int(version.value),
         siblings => Value::List(siblings.iter().map(|version| int(version.value)).collect()),
     }
 }

@@ -1,8 +1,6 @@
-//! Recipes: programs that clients run against the store. The barrier, the queue and the configuration are here; those
-//! in which clients wait in a line are in [`super::line`].
+//! Coordination recipes: programs that clients run against the store. This module has the barrier, the queue and the configuration; the lock, the election and the semaphore are in [`super::wait_queue`].
 //!
-//! A client that waits has left a watch. An event can be lost with a link or a leader, so the client also looks again
-//! after `ttl`, as a real one does when it reconnects. A call that can be repeated safely is repeated after a timeout.
+//! A waiting client has set a watch. A notification can be lost when a link or a leader fails, so the client also polls after `ttl`, as a real one does when it reconnects. Idempotent calls are retried after a timeout.
 
 use super::call::Call;
 use super::machine::{Command, Item, Reply, Session, int};
@@ -13,11 +11,11 @@ use switchyard_base::clock::Time;
 use switchyard_diagram::{Severity, text};
 use switchyard_history::{Action, Outcome, Value};
 
-/// A timer of a client. One of a session that has ended is ignored.
+/// A client's timer. Timers of a session that has ended are ignored.
 #[derive(Clone, Copy)]
 pub(super) enum ClientTimer {
     Begin,
-    /// The wait that began at this moment is over.
+    /// The timeout of the wait that began at this time.
     Poll(Time),
     Renew,
     /// The lease may be over by the client's own clock.
@@ -33,7 +31,7 @@ pub(super) enum Phase {
     #[default]
     Thinking,
     Calling,
-    /// For a watch, since then.
+    /// Waiting for a watch to fire, since the given time.
     Waiting(Time),
     Holding,
     Writing,
@@ -41,21 +39,21 @@ pub(super) enum Phase {
     Done,
 }
 
-/// A client's place in its program.
+/// A client's progress through its recipe.
 #[derive(Clone, Default)]
 pub(super) struct RecipeClient {
     pub phase: Phase,
-    /// Its number is that of the round, from 1.
+    /// The current session, whose number is the one-based round number.
     pub session: Session,
-    /// The open operation of the history.
+    /// The index of the pending operation in the history.
     pub op: Option<usize>,
-    /// When the round began, or when it got what it holds.
+    /// The time at which the round began, or at which the client became a holder.
     pub since: Time,
-    /// Its last renewal was sent `ttl` before this, so its lease cannot end earlier.
+    /// The earliest time at which the lease can expire: `ttl` after the last renewal was sent.
     pub lease_expiry: Time,
-    /// The token of what it holds, the item that it is taking, or the configuration that it has.
+    /// The client's fencing token, the item that it is dequeuing, or its configuration version, depending on the recipe.
     pub value: u32,
-    /// An event has come since it last looked.
+    /// Whether a watch has fired since the last poll.
     is_notified: bool,
 }
 
@@ -68,7 +66,7 @@ impl RecipeClient {
         self.phase == Phase::Done
     }
 
-    /// The name of its item in this round.
+    /// Returns the name of the item that the client creates in this round.
     pub fn item_name(&self) -> String {
         format!("{}.{}", self.session.client, self.session.number)
     }
@@ -79,14 +77,14 @@ impl<'a> Sim<'a> {
         self.store.recipe.as_ref().expect("only a store with a recipe has members")
     }
 
-    /// Ends a round, and thinks before the next one.
+    /// Ends a round, and schedules the next one, if any, after a think time.
     pub fn end_round_and_think(&mut self, client: usize) {
         self.calls.retain(|_, call| call.client != client);
         let recipe = self.recipe();
-        let member = &self.recipe_clients[client];
+        let state = &self.recipe_clients[client];
         let is_watcher = recipe.kind == Kind::Configuration && client > 0;
-        let is_done = if is_watcher { member.value } else { member.session.number } >= recipe.rounds;
-        let session = member.session;
+        let is_done = if is_watcher { state.value } else { state.session.number } >= recipe.rounds;
+        let session = state.session;
         self.recipe_clients[client].phase = if is_done { Phase::Done } else { Phase::Thinking };
         if !is_done {
             self.events.push(
@@ -102,23 +100,23 @@ impl<'a> Sim<'a> {
         self.end_holding(client);
         self.calls.retain(|_, call| call.client != client);
         let is_at_barrier = self.recipe().kind == Kind::Barrier;
-        let member = &mut self.recipe_clients[client];
-        // The others count on its item, so it comes to the same barrier again.
-        if is_at_barrier && !matches!(member.phase, Phase::Thinking | Phase::Done) {
-            member.session.number -= 1;
+        let state = &mut self.recipe_clients[client];
+        // The other clients wait for this client's item, so it must repeat the same round.
+        if is_at_barrier && !matches!(state.phase, Phase::Thinking | Phase::Done) {
+            state.session.number -= 1;
         }
-        member.phase = Phase::Thinking;
-        member.op = None;
+        state.phase = Phase::Thinking;
+        state.op = None;
     }
 
-    pub fn on_client_timer(&mut self, client: usize, cue: ClientTimer, session: Session) {
-        let member = &self.recipe_clients[client];
-        match (cue, member.phase) {
-            _ if member.session != session => {}
+    pub fn on_client_timer(&mut self, client: usize, timer: ClientTimer, session: Session) {
+        let state = &self.recipe_clients[client];
+        match (timer, state.phase) {
+            _ if state.session != session => {}
             (ClientTimer::Begin, Phase::Thinking) => self.begin_recipe(client),
             (ClientTimer::Poll(since), Phase::Waiting(waiting)) if since == waiting => self.poll(client),
             (ClientTimer::Begin | ClientTimer::Poll(_), _) => {}
-            _ => self.on_lock_timer(client, cue),
+            _ => self.on_lock_timer(client, timer),
         }
     }
 
@@ -158,18 +156,18 @@ impl<'a> Sim<'a> {
         }
     }
 
-    /// Reads what the client waits for.
+    /// Reads the state that the client is waiting on.
     pub fn poll(&mut self, client: usize) {
-        let member = &mut self.recipe_clients[client];
-        member.phase = Phase::Calling;
-        member.is_notified = false;
-        let session = member.session;
+        let state = &mut self.recipe_clients[client];
+        state.phase = Phase::Calling;
+        state.is_notified = false;
+        let session = state.session;
         let command = match self.recipe().kind {
             Kind::Configuration => {
                 self.open_op(client, "read", "config", Action::Read);
                 Command::FetchConfig(session)
             }
-            // These watch the item before their own, so that a release wakes one client.
+            // These clients watch only the item before their own, so that a release wakes one client.
             Kind::Lock | Kind::Election => Command::List(None),
             Kind::Semaphore | Kind::Barrier | Kind::Queue => Command::List(Some(session)),
         };
@@ -199,12 +197,12 @@ impl<'a> Sim<'a> {
     }
 
     fn begin_recipe(&mut self, client: usize) {
-        let member = &mut self.recipe_clients[client];
-        member.session.number += 1;
-        member.phase = Phase::Calling;
-        member.since = self.now;
-        let name = member.item_name();
-        let round = member.session.number;
+        let state = &mut self.recipe_clients[client];
+        state.session.number += 1;
+        state.phase = Phase::Calling;
+        state.since = self.now;
+        let name = state.item_name();
+        let round = state.session.number;
         match self.recipe().kind {
             Kind::Lock | Kind::Election | Kind::Semaphore => self.join_wait_queue(client),
             Kind::Barrier => {
@@ -229,8 +227,7 @@ impl<'a> Sim<'a> {
         }
     }
 
-    /// Items stay, and a client adds its next one only after it has passed; so their number tells when all have
-    /// arrived.
+    /// Lets the client pass the barrier if all clients have arrived. Items are never deleted, and a client adds its next one only after passing, so the item count shows this.
     fn at_barrier(&mut self, client: usize, items: &[Item]) {
         let round = self.recipe_clients[client].session.number;
         let since = self.recipe_clients[client].since;
@@ -245,9 +242,9 @@ impl<'a> Sim<'a> {
         {
             let name = &self.lane_names[client];
             let late = &self.lane_names[late];
-            let words =
+            let message =
                 text!("{name} passes the barrier before {late} arrives.", "{late} 尚未到达，{name} 就通过了屏障。");
-            self.record_violation("barrier", words);
+            self.record_violation("barrier", message);
         }
         self.end_round_and_think(client);
     }

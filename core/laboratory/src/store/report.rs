@@ -1,4 +1,4 @@
-//! The end of a run: what was lost, whether replicas agree, and the recording with its facts.
+//! Evaluates a finished store run: finds lost writes, compares the replicas, and builds the recording with its summary sentences (`facts`).
 
 use super::condition::{Condition, VERDICT_WORK_MAX};
 use super::journal::DRAWN_MAX;
@@ -16,9 +16,9 @@ use switchyard_history::{Access, Action, Consistency, Operation, Question, Value
 impl Sim<'_> {
     pub fn recording(mut self) -> Recording {
         let facts = self.facts();
-        let broken = self.unreported_violation();
+        let violation = self.unreported_violation();
         let eventual = self.eventual_question();
-        // Idle timers may have run long after the last thing that is drawn.
+        // Background timers may have run long after the last event in the diagram.
         let arrivals = self.journal.messages.iter().map(|message| message.arrived.unwrap_or(message.sent));
         let last = arrivals.chain(self.journal.marks.iter().map(|mark| mark.at)).max().unwrap_or(0);
         (0..self.recipe_clients.len()).for_each(|client| self.end_holding(client));
@@ -42,32 +42,31 @@ impl Sim<'_> {
             spans,
             history,
             question,
-            broken,
+            broken: violation,
             facts,
         }
     }
 
-    /// The question of a store that promises only eventual consistency. Its answer is yes where the replicas end equal.
+    /// Returns the checker query for a store that guarantees only eventual consistency. The check passes if the replicas have converged.
     fn eventual_question(&self) -> Option<Question> {
         let work = if self.converged() == Some(true) { Work::DEFAULT } else { Work(0) };
         let question = Question { consistency: Consistency::EVENTUAL, bound: staleness::Bound::default(), work };
         (self.store.promised() == Level::Eventual).then_some(question)
     }
 
-    /// Whether all replicas of each key are equal. None unless the run has settled with every fault mended: eventual
-    /// consistency promises nothing before that.
+    /// Returns whether all replicas of each key are equal. Returns `None` unless the run has settled with every fault repaired, since eventual consistency guarantees nothing before that.
     pub fn converged(&self) -> Option<bool> {
         if !self.has_healed() {
             return None;
         }
         let Some(quorum) = &self.store.quorum else { return self.logs_agree() };
         Some(self.merged_versions().iter().all(|(key, newest)| {
-            let kept = |lane: usize| self.quorum_state.data[lane - self.first_node()].get(*key);
-            self.preference_list(key).take(quorum.n as usize).all(|lane| kept(lane) == Some(newest))
+            let stored = |lane: usize| self.quorum_state.data[lane - self.first_node()].get(*key);
+            self.preference_list(key).take(quorum.n as usize).all(|lane| stored(lane) == Some(newest))
         }))
     }
 
-    /// The acknowledged writes that lost to a write which was answered before they began, or to a change of the log.
+    /// Returns the acknowledged writes that were superseded by a write which completed before they began, or that were dropped from the log.
     pub fn lost_writes(&self) -> Vec<&Operation> {
         let entries = &self.journal.operations;
         let Some(quorum) = &self.store.quorum else { return self.lost_from_log() };
@@ -77,25 +76,25 @@ impl Sim<'_> {
                 Versions::Vectors => older.vector_clock.covers(&write.vector_clock),
             };
             let is_older = |other: &Version| entries[other.stamp.1].precedes(&entries[write.stamp.1]);
-            self.quorum_state.all_writes.iter().any(|(own, other)| is_older(other) && own == key && beats(other))
+            self.quorum_state.all_writes.iter().any(|(other_key, other)| is_older(other) && other_key == key && beats(other))
         };
         self.acknowledged().filter(is_lost).map(|(_, write)| &entries[write.stamp.1]).collect()
     }
 
-    /// Another entry has taken a write's place, or the log of the last leader ends before it.
+    /// Returns the acknowledged writes whose log entry was replaced, or lies beyond the end of the last leader's log.
     fn lost_from_log(&self) -> Vec<&Operation> {
         let end = self.current_leader().filter(|_| self.has_healed()).map_or(u64::MAX, |leader| leader.applied.0);
         let beyond = self.journal.write_ranks.iter().filter(|(_, (index, _))| *index > end).map(|(write, _)| write);
-        let gone: BTreeSet<_> = beyond
+        let dropped: BTreeSet<_> = beyond
             .chain(&self.journal.replaced_writes)
             .map(|(key, value)| (key.as_str().into(), int(*value)))
             .collect();
-        let is_gone = |key: &Value, value: &Value| gone.contains(&(key.clone(), value.clone()));
+        let is_dropped = |key: &Value, value: &Value| dropped.contains(&(key.clone(), value.clone()));
         let is_lost = |entry: &&Operation| match &entry.action {
             _ if entry.answer().is_none_or(|answer| *answer == Value::Flag(false)) => false,
-            Action::Write(value) | Action::Cas(_, value) => is_gone(&entry.key, value),
+            Action::Write(value) | Action::Cas(_, value) => is_dropped(&entry.key, value),
             _ => {
-                entry.accesses().iter().any(|access| matches!(access, Access::Write(key, value) if is_gone(key, value)))
+                entry.accesses().iter().any(|access| matches!(access, Access::Write(key, value) if is_dropped(key, value)))
             }
         };
         self.journal.operations.iter().filter(is_lost).collect()
@@ -112,7 +111,7 @@ impl Sim<'_> {
             .filter(|(_, write)| self.journal.operations[write.stamp.1].answered.is_some())
     }
 
-    /// What each key would be if all nodes met.
+    /// Returns the versions of each key after merging the data and hints of all nodes.
     fn merged_versions(&self) -> BTreeMap<&String, Siblings> {
         let hints = self.quorum_state.hints.iter().flatten().map(|((_, key), versions)| (key, versions));
         let mut newest = BTreeMap::<_, Siblings>::new();
@@ -123,20 +122,20 @@ impl Sim<'_> {
         newest
     }
 
-    /// The first violation that the verdict on the history does not show.
+    /// Returns the first violation that the history checker does not report.
     fn unreported_violation(&self) -> Option<ViolatedProperty> {
-        let is_shown = self.history_violates_model(self.question(VERDICT_WORK_MAX));
-        let promised = self.store.promised();
-        let noted = self.journal.violations.iter().find(|broken| broken.promise != FENCING || !is_shown);
-        if noted.is_some() || is_shown || !self.recipe_clients.is_empty() || !self.holds(Condition::Not(promised)) {
-            return noted.cloned();
+        let is_reported = self.history_violates_model(self.question(VERDICT_WORK_MAX));
+        let guaranteed = self.store.promised();
+        let recorded = self.journal.violations.iter().find(|violation| violation.promise != FENCING || !is_reported);
+        if recorded.is_some() || is_reported || !self.recipe_clients.is_empty() || !self.holds(Condition::Not(guaranteed)) {
+            return recorded.cloned();
         }
-        let Text { en, zh } = promised.violation_text();
-        let (promise, text) = match promised {
+        let Text { en, zh } = guaranteed.violation_text();
+        let (property, text) = match guaranteed {
             Level::Eventual => ("eventual", divergence_text()),
             _ => ("session", text!("In the store's own order of writes, {en}.", "按存储自身的写入顺序，{zh}。")),
         };
-        Some(ViolatedProperty { promise, at: self.now.0 as i64, text })
+        Some(ViolatedProperty { promise: property, at: self.now.0 as i64, text })
     }
 
     fn facts(&self) -> Vec<Text> {
@@ -177,7 +176,7 @@ impl Sim<'_> {
         if self.store.quorum.is_some() {
             let newest = self.merged_versions();
             let is_known = |key, write: &Version| {
-                newest.get(key).into_iter().flatten().any(|it| it.vector_clock.covers(&write.vector_clock))
+                newest.get(key).into_iter().flatten().any(|version| version.vector_clock.covers(&write.vector_clock))
             };
             let unseen = self.acknowledged().filter(|(key, write)| !is_known(key, write)).count();
             facts.push(text!(
@@ -207,9 +206,9 @@ impl Sim<'_> {
         facts
     }
 
-    /// What the history shows besides the verdict on its promise.
+    /// Returns observations about the history beyond whether it meets the guaranteed consistency level.
     fn verdict_facts(&self) -> Vec<Text> {
-        let (Some(history), promised) = (self.history(), self.store.promised()) else { return Vec::new() };
+        let (Some(history), guaranteed) = (self.history(), self.store.promised()) else { return Vec::new() };
         let mut facts = Vec::new();
         let lags = staleness::lags(&history, VERDICT_WORK_MAX).ok().flatten().unwrap_or_default();
         let stale: Vec<_> = lags.iter().filter(|lag| lag.versions > 0).map(|lag| lag.behind as u64).collect();
@@ -222,13 +221,13 @@ impl Sim<'_> {
                 "{reads} 次读取中有 {count} 次读到旧值，最多落后 {behind}。",
             ));
         }
-        let is_broken = self.holds(Condition::Not(promised));
-        let stronger = promised.stronger().filter(|level| self.store.is_traceable() || !level.needs_plain_operations());
-        if let Some(stronger) = stronger.filter(|level| !is_broken && self.holds(Condition::Not(*level))) {
+        let is_violated = self.holds(Condition::Not(guaranteed));
+        let stronger = guaranteed.stronger().filter(|level| self.store.is_traceable() || !level.needs_plain_operations());
+        if let Some(stronger) = stronger.filter(|level| !is_violated && self.holds(Condition::Not(*level))) {
             let Text { en, zh } = stronger.violation_text();
             facts.push(text!("A stronger model would not hold: {en}.", "更强的一致性模型则不成立：{zh}。"));
         }
-        if !is_broken && self.history_violates_model(self.question(VERDICT_WORK_MAX)) {
+        if !is_violated && self.history_violates_model(self.question(VERDICT_WORK_MAX)) {
             facts.push(text!(
                 "The store did not order writes as they were called; in its own order the guarantee holds.",
                 "存储对写入的排序与调用顺序不同；按存储自身的顺序，该保证成立。",
@@ -239,7 +238,7 @@ impl Sim<'_> {
 
     fn recipe_facts(&self) -> Vec<Text> {
         let grants = self.journal.grants;
-        let most = self.journal.holders_max;
+        let max_holders = self.journal.holders_max;
         let refused = self.journal.refused_writes;
         let recipe = self.recipe();
         match recipe.kind {
@@ -248,12 +247,12 @@ impl Sim<'_> {
                 "锁共授予 {grants} 次；因令牌过旧而被拒绝的写入：{refused} 次。",
             )],
             Kind::Election => vec![text!(
-                "Elections: {grants}. Most leaders at one moment: {most}.",
-                "共选举 {grants} 次；同一时刻最多有 {most} 个领导者。",
+                "Elections: {grants}. Most leaders at one moment: {max_holders}.",
+                "共选举 {grants} 次；同一时刻最多有 {max_holders} 个领导者。",
             )],
             Kind::Semaphore => vec![text!(
-                "Permits granted: {grants}. Most holders at one moment: {most}.",
-                "许可共授予 {grants} 次；同一时刻最多有 {most} 个持有者。",
+                "Permits granted: {grants}. Most holders at one moment: {max_holders}.",
+                "许可共授予 {grants} 次；同一时刻最多有 {max_holders} 个持有者。",
             )],
             Kind::Barrier if self.journal.violations.is_empty() => vec![text!(
                 "Passages of the barrier: {grants}, none before all clients had arrived.",
@@ -262,7 +261,7 @@ impl Sim<'_> {
             Kind::Barrier | Kind::Queue => Vec::new(),
             Kind::Configuration => {
                 let watchers = self.recipe_clients.len() - 1;
-                let current = self.recipe_clients[1..].iter().filter(|member| member.value == recipe.rounds).count();
+                let current = self.recipe_clients[1..].iter().filter(|client| client.value == recipe.rounds).count();
                 vec![text!(
                     "Watchers that end with the last version: {current} of {watchers}.",
                     "{watchers} 个监听者中有 {current} 个最终用上了最新版本。",

@@ -11,7 +11,7 @@ use switchyard_scenario::{All, DirectedLink};
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Step {
-    /// When. An operation waits until its client is free.
+    /// The time of the step. An operation waits until its client is free.
     pub at: Time,
     /// The client of an operation.
     #[serde(default, skip_serializing_if = "is_default")]
@@ -28,25 +28,25 @@ pub struct Step {
     /// Reads and writes several keys at once.
     #[serde(default, skip_serializing_if = "is_default")]
     pub transaction: Option<Transaction>,
-    /// The replica that serves a read which need not be linearizable; drawn if none is given.
+    /// The replica that serves a read which need not be linearizable. A random one is chosen by default.
     #[serde(default, skip_serializing_if = "is_default")]
     pub via: Option<String>,
-    /// How this read is served.
+    /// The consistency level of this read.
     #[serde(default, skip_serializing_if = "is_default")]
     pub consistency: Option<Level>,
     /// A node or a client stops and loses its memory; a node keeps its disk.
     #[serde(default, skip_serializing_if = "is_default")]
     pub crash: Option<String>,
-    /// It starts again.
+    /// Restarts a crashed node or client.
     #[serde(default, skip_serializing_if = "is_default")]
     pub restart: Option<String>,
     /// A node or a client pauses; messages to it wait.
     #[serde(default, skip_serializing_if = "is_default")]
     pub pause: Option<String>,
-    /// It goes on.
+    /// Resumes a paused node or client.
     #[serde(default, skip_serializing_if = "is_default")]
     pub resume: Option<String>,
-    /// Different groups do not hear each other; a name that is in no group hears all.
+    /// Cuts the links between different groups. A participant that is in no group keeps all its links.
     #[serde(default, skip_serializing_if = "is_default")]
     pub partition: Option<Vec<Vec<String>>>,
     /// Cuts every link of one node or client, both ways.
@@ -58,7 +58,7 @@ pub struct Step {
     /// Delays a link, one way.
     #[serde(default, skip_serializing_if = "is_default")]
     pub slow: Option<Slow>,
-    /// Mends every cut and slow link.
+    /// Restores every cut or slow link.
     #[serde(default, skip_serializing_if = "is_default")]
     pub heal: Option<All>,
 }
@@ -67,15 +67,15 @@ pub struct Step {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Cas {
-    /// Which key.
+    /// The key to update.
     pub key: String,
-    /// The value that it has to have; 0 for a key that was never written.
+    /// The expected value, or 0 for a key that was never written.
     pub from: u32,
-    /// The value that it gets.
+    /// The new value.
     pub to: u32,
 }
 
-/// Reads and then writes, in one revision.
+/// A transaction that reads and then writes, in one revision.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Transaction {
@@ -87,7 +87,7 @@ pub struct Transaction {
     pub write: BTreeMap<String, u32>,
 }
 
-/// A link that takes longer, one way.
+/// An extra delay on one direction of a link.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Slow {
@@ -95,11 +95,11 @@ pub struct Slow {
     pub from: String,
     /// The receiver, or `all`.
     pub to: String,
-    /// What is added to each latency.
+    /// The delay added to each message.
     pub by: Duration,
 }
 
-/// What a client asks of the keys.
+/// A client's operation on the key-value data.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Op {
     Read(String),
@@ -109,7 +109,7 @@ pub(super) enum Op {
 }
 
 impl Step {
-    /// The step in which `client` calls `op`.
+    /// Creates the step in which `client` calls `op`.
     pub(super) fn from_op(at: Time, client: &str, op: Op) -> Self {
         let step = Self { at, client: Some(client.to_owned()), ..Self::default() };
         match op {
@@ -120,25 +120,25 @@ impl Step {
         }
     }
 
-    /// Its operation; none for a fault.
+    /// Returns the step's operation, or `None` for a fault.
     pub(super) fn op(&self) -> Option<Op> {
         let write = self.write.iter().flatten().map(|(key, value)| Op::Write(key.clone(), *value)).next();
         let others = || self.cas.clone().map(Op::Cas).or_else(|| self.transaction.clone().map(Op::Transaction));
         self.read.clone().map(Op::Read).or(write).or_else(others)
     }
 
-    /// How many operations and faults it has; a valid step has one.
+    /// Returns the number of operations and faults in the step. A valid step has exactly one.
     pub(super) fn action_count(&self) -> usize {
         let named = [&self.read, &self.crash, &self.restart, &self.pause, &self.resume, &self.isolate];
         let operations = [self.cas.is_some(), self.transaction.is_some()];
         let links = [self.partition.is_some(), self.cut.is_some(), self.slow.is_some(), self.heal.is_some()];
-        let given = named.map(Option::is_some).into_iter().chain(operations).chain(links);
-        given.filter(|given| *given).count() + self.write.as_ref().map_or(0, BTreeMap::len)
+        let present = named.map(Option::is_some).into_iter().chain(operations).chain(links);
+        present.filter(|is_present| *is_present).count() + self.write.as_ref().map_or(0, BTreeMap::len)
     }
 }
 
 impl Op {
-    /// The keys that it reads.
+    /// Returns the keys that the operation reads.
     pub(super) fn reads(&self) -> &[String] {
         match self {
             Self::Read(key) | Self::Cas(Cas { key, .. }) => std::slice::from_ref(key),
@@ -147,7 +147,7 @@ impl Op {
         }
     }
 
-    /// What it writes if it succeeds.
+    /// Returns the keys and values that the operation writes if it succeeds.
     pub(super) fn writes(&self) -> Vec<(&String, u32)> {
         match self {
             Self::Read(_) => Vec::new(),

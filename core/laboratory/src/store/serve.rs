@@ -1,4 +1,4 @@
-//! The server side of a node: proposals, reads that wait for a revision, and the expiry of leases.
+//! The server side of a store node: proposals, reads that wait for a revision, and lease expiry. `lane` is the node's index among all participants.
 
 use super::call::ReadTarget;
 use super::host::Proposal;
@@ -14,14 +14,14 @@ use switchyard_consensus::{
 };
 use switchyard_diagram::{Severity, text};
 
-/// A call that a node has taken.
+/// A client request that a node has accepted and not yet answered.
 #[derive(Clone)]
 pub(super) struct AcceptedCall {
     client: usize,
-    is_idle: bool,
+    /*>>is_background*/ is_idle: bool,
     /// The key of a read.
     key: Option<String>,
-    /// What has to be applied before a read is answered; none until the protocol has said so.
+    /// The log index, revision and closed timestamp that the node must reach before answering a read. `None` until the protocol provides the read index.
     ready: Option<(Index, i64, Time)>,
 }
 
@@ -29,42 +29,42 @@ impl Sim<'_> {
     pub fn on_client_request(
         &mut self,
         (client, lane): (usize, usize),
-        ticket: u64,
+        request_id: u64,
         command: Command,
-        need: ReadTarget,
+        target: ReadTarget,
     ) {
         let key = if let Command::Data(Op::Read(key)) = &command { Some(key.clone()) } else { None };
-        let ready = match need {
+        let ready = match target {
             ReadTarget::Replica { revision, closed } => Some((Index::ZERO, revision, closed)),
             ReadTarget::Leader => (self.plan == Plan::None).then_some((Index::ZERO, 0, Time::ZERO)),
         };
         let is_read = key.is_some();
         self.node_mut(lane)
             .accepted_calls
-            .insert(ticket, AcceptedCall { client, is_idle: command.is_idle(), key, ready });
+            .insert(request_id, AcceptedCall { client, is_idle: command.is_idle(), key, ready });
         if !is_read {
-            self.propose(lane, ticket, command);
+            self.propose(lane, request_id, command);
         } else if ready.is_some() {
             self.answer_reads(lane);
         } else {
             let leases = self.plan.params().is_some_and(|params| params.abilities().leases);
-            let read = Request::ReadAs(RequestId(ticket), if leases { Reads::Lease } else { Reads::ReadIndex });
+            let read = Request::ReadAs(RequestId(request_id), if leases { Reads::Lease } else { Reads::ReadIndex });
             self.call_handler(lane, false, |replica, out| replica.on_request(read, out));
         }
     }
 
     pub fn on_response(&mut self, lane: usize, response: Response) {
-        let (ticket, leader) = match response {
+        let (request_id, leader) = match response {
             Response::ReadAt { id, index } => {
-                let asked = self.node_mut(lane).accepted_calls.get_mut(&id.0);
-                return asked.into_iter().for_each(|asked| asked.ready = Some((index, 0, Time::ZERO)));
+                let call = self.node_mut(lane).accepted_calls.get_mut(&id.0);
+                return call.into_iter().for_each(|call| call.ready = Some((index, 0, Time::ZERO)));
             }
             Response::NotLeader { id, leader } => (id.0, leader.map(|leader| leader.index())),
             Response::Refused { id, .. } => (id.0, None),
             Response::Proposed { .. } | Response::Transferring { .. } => return,
         };
-        if let Some(AcceptedCall { client, is_idle, .. }) = self.node_mut(lane).accepted_calls.remove(&ticket) {
-            self.send(lane, client, Packet::NotLeader { ticket, leader, is_idle });
+        if let Some(AcceptedCall { client, is_idle: is_background, .. }) = self.node_mut(lane).accepted_calls.remove(&request_id) {
+            self.send(lane, client, Packet::NotLeader { ticket: request_id, leader, is_idle: is_background });
         }
     }
 
@@ -73,11 +73,11 @@ impl Sim<'_> {
         let is_ready = |(index, revision, closed)| {
             node.applied >= index && node.machine.etcd.revision() >= revision && node.machine.closed_timestamp >= closed
         };
-        let ready = node.accepted_calls.iter().filter(|(_, asked)| asked.ready.is_some_and(is_ready));
+        let ready = node.accepted_calls.iter().filter(|(_, call)| call.ready.is_some_and(is_ready));
         let replies: Vec<_> =
-            ready.filter_map(|(ticket, asked)| Some((*ticket, node.machine.read(asked.key.as_ref()?)))).collect();
+            ready.filter_map(|(request_id, call)| Some((*request_id, node.machine.read(call.key.as_ref()?)))).collect();
         self.work += node.accepted_calls.len() as u64 / 32;
-        replies.into_iter().for_each(|(ticket, reply)| self.reply(lane, ticket, reply));
+        replies.into_iter().for_each(|(request_id, reply)| self.reply(lane, request_id, reply));
     }
 
     /// Applies the entry at `index`; the protocol's own entries have no proposal.
@@ -85,12 +85,12 @@ impl Sim<'_> {
         self.work += 1;
         self.node_mut(lane).applied = index;
         self.compare_with_chosen(lane, index, proposal);
-        let Some(Proposal { ticket, at, command }) = proposal.map(|proposal| &**proposal) else { return };
+        let Some(Proposal { ticket: request_id, at, command }) = proposal.map(|proposal| &**proposal) else { return };
         let machine = Arc::make_mut(&mut self.node_mut(lane).machine);
         let mut woken = Vec::new();
         machine.closed_timestamp = machine.closed_timestamp.max(*at);
         let reply = machine.apply(command, &mut woken);
-        // A create looks through the directory, like a list.
+        // A create scans the directory, like a list.
         self.work += if matches!(command, Command::Create { .. }) { 16 } else { 2 * reply.items.len() as u64 };
         match command {
             Command::Data(op) if reply.succeeded => {
@@ -108,13 +108,13 @@ impl Sim<'_> {
             }
             _ => {}
         }
-        self.reply(lane, *ticket, reply);
+        self.reply(lane, *request_id, reply);
         if self.is_leader(lane) {
             woken.into_iter().for_each(|client| self.send(lane, client, Packet::Notify));
         }
     }
 
-    /// A new leader does not know when sessions were renewed, and gives each its whole time, as etcd does.
+    /// Starts the lease timers on a new leader. It does not know when sessions were renewed, so each gets its full TTL, as in etcd.
     pub fn start_leading(&mut self, lane: usize) {
         let sessions: Vec<_> = self.node(lane).machine.sessions.keys().copied().collect();
         sessions.into_iter().for_each(|session| self.watch_lease(lane, session));
@@ -127,7 +127,7 @@ impl Sim<'_> {
         }
     }
 
-    /// The leader stamps the log with the time, so that a replica knows how stale it is when no client writes.
+    /// Makes the leader append a timestamp to the log, so that a replica knows how stale it is even when no client writes.
     pub fn on_tick(&mut self, lane: usize) {
         self.schedule_after(Duration(self.store.staleness.0 / 4), lane, Event::Tick);
         if self.is_leader(lane) {
@@ -142,24 +142,24 @@ impl Sim<'_> {
         }
     }
 
-    fn propose(&mut self, lane: usize, ticket: u64, command: Command) {
-        let is_idle = command.is_idle();
-        let command = Arc::new(Proposal { ticket, at: self.now, command });
+    fn propose(&mut self, lane: usize, request_id: u64, command: Command) {
+        let is_background = command.is_idle();
+        let command = Arc::new(Proposal { ticket: request_id, at: self.now, command });
         if self.plan == Plan::None {
             self.apply(lane, self.node(lane).applied.next(), Some(&command));
             return self.answer_reads(lane);
         }
-        let proposal = consensus::Proposal { id: RequestId(ticket), stamp: Stamp::default(), command };
-        self.call_handler(lane, is_idle, |replica, out| replica.on_request(Request::Propose(proposal), out));
+        let proposal = consensus::Proposal { id: RequestId(request_id), stamp: Stamp::default(), command };
+        self.call_handler(lane, is_background, |replica, out| replica.on_request(Request::Propose(proposal), out));
     }
 
-    fn reply(&mut self, lane: usize, ticket: u64, reply: Reply) {
-        if let Some(AcceptedCall { client, is_idle, .. }) = self.node_mut(lane).accepted_calls.remove(&ticket) {
-            self.send(lane, client, Packet::Reply { ticket, reply, is_idle });
+    fn reply(&mut self, lane: usize, request_id: u64, reply: Reply) {
+        if let Some(AcceptedCall { client, is_idle: is_background, .. }) = self.node_mut(lane).accepted_calls.remove(&request_id) {
+            self.send(lane, client, Packet::Reply { ticket: request_id, reply, is_idle: is_background });
         }
     }
 
-    /// A protocol with a mistake, or one that has lost its log, may apply two entries at one place.
+    /// Records a violation if a different entry was already applied at `index`. This can happen if the protocol has an injected bug or has lost its log.
     fn compare_with_chosen(&mut self, lane: usize, index: Index, proposal: Option<&Arc<Proposal>>) {
         let chosen = self.chosen_entries.entry(index).or_insert_with(|| proposal.cloned());
         if chosen.as_ref() == proposal {
@@ -169,10 +169,10 @@ impl Sim<'_> {
             self.journal.replaced_writes.extend(op.writes().into_iter().map(|(key, value)| (key.clone(), value)));
         }
         let name = &self.lane_names[lane];
-        let words = text!(
+        let message = text!(
             "{name} applies an entry at index {index} that differs from the one applied there before.",
             "{name} 在日志位置 {index} 应用的条目与此前在该位置应用的不同。",
         );
-        self.record_violation("state_machine_safety", words);
+        self.record_violation("state_machine_safety", message);
     }
 }

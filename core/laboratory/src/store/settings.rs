@@ -1,4 +1,4 @@
-//! The parts of a [`super::Store`] that are plain settings. Defaults are left out when they are written.
+//! The settings of a [`super::Store`]. Default values are omitted when serialising.
 
 use super::mistake::RawRecipe;
 use serde::{Deserialize, Serialize};
@@ -7,11 +7,11 @@ use switchyard_base::clock::Duration;
 use switchyard_scenario::is_default;
 use switchyard_scenario::{Distribution, Keys};
 
-/// How long messages take.
+/// The network's latency settings.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Network {
-    /// One way, on every link.
+    /// The one-way latency of every link.
     pub latency: Distribution,
 }
 
@@ -19,37 +19,37 @@ pub struct Network {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Clients {
-    /// How many.
+    /// The number of clients.
     #[serde(skip_serializing_if = "is_number::<3>")]
     pub count: u32,
-    /// How many operations they draw in all, besides those of the script.
+    /// The total number of random operations, in addition to the scripted ones.
     #[serde(skip_serializing_if = "is_default")]
     pub operations: u32,
-    /// Of which kinds.
+    /// The relative frequency of each kind of operation.
     #[serde(skip_serializing_if = "is_default")]
     pub mix: Mix,
-    /// On which keys: x, y, z, k4 and so on.
+    /// The distribution of keys, which are named x, y, z, k4 and so on.
     #[serde(skip_serializing_if = "is_one_key")]
     pub keys: Keys,
-    /// When they begin.
+    /// The time at which the clients start.
     #[serde(skip_serializing_if = "is_default")]
     pub start: Duration,
     /// The wait before each operation, or each round of a recipe.
-    #[serde(skip_serializing_if = "is_usual_think")]
+    #[serde(skip_serializing_if = "is_default_think")]
     pub think: Distribution,
-    /// How long they wait for an answer.
+    /// The maximum time that a client waits for a reply.
     #[serde(skip_serializing_if = "is_millis::<500>")]
     pub timeout: Duration,
 }
 
-/// The weights of the kinds of operations. A kind that a written mix does not name has the weight 0.
+/// The weight of each kind of operation. A kind that a file's `mix` omits has weight 0.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Mix {
     /// Reads of one key.
     #[serde(default, skip_serializing_if = "is_default")]
     pub read: u16,
-    /// Writes of a value that is written once.
+    /// Writes, each of a unique value.
     #[serde(default, skip_serializing_if = "is_default")]
     pub write: u16,
     /// Compare-and-set from the value that the client saw last.
@@ -64,38 +64,37 @@ pub struct Mix {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Quorum {
-    /// How many replicas a key has.
+    /// The number of replicas of each key.
     pub n: u32,
-    /// How many answers a read waits for.
+    /// The number of replies that a read waits for.
     pub r: u32,
-    /// How many acknowledgements a write waits for.
+    /// The number of acknowledgements that a write waits for.
     pub w: u32,
-    /// How many nodes the ring has; `n` if none is given.
+    /// The number of nodes in the ring. Defaults to `n`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub nodes: Option<u32>,
-    /// After a read has answered, the replicas that were behind get the newest version.
+    /// Whether stale replicas are sent the newest version after a read completes.
     #[serde(default, skip_serializing_if = "is_default")]
     pub read_repair: bool,
-    /// A read stores what it found at `w` replicas before it answers, and a write first asks `r` for the highest
-    /// version.
+    /// Whether a read stores its result at `w` replicas before returning, and a write first queries `r` replicas for the highest version.
     #[serde(default, skip_serializing_if = "is_default")]
     pub write_back: bool,
-    /// Other nodes stand in for silent replicas, and hand the writes over later.
+    /// Whether other nodes substitute for unresponsive replicas and hand the writes over later (hinted handoff).
     #[serde(default, skip_serializing_if = "is_default")]
     pub sloppy: bool,
-    /// How two versions of a key are reconciled.
+    /// The rule that reconciles two versions of a key.
     #[serde(default, skip_serializing_if = "is_default")]
     pub versions: Versions,
-    /// By client, how far its clock is ahead.
+    /// The amount by which each client's clock is ahead, by client name.
     #[serde(default, skip_serializing_if = "is_default")]
     pub ahead: BTreeMap<String, Duration>,
 }
 
-/// How two versions of a key are reconciled.
+/// A rule that reconciles two versions of a key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Versions {
-    /// The higher timestamp stays.
+    /// The version with the higher timestamp wins.
     #[default]
     LastWriterWins,
     /// A version replaces those that its client knew of; the others stay as siblings.
@@ -106,25 +105,25 @@ pub enum Versions {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(from = "RawRecipe", into = "RawRecipe")]
 pub struct Recipe {
-    /// What it builds.
+    /// The coordination primitive to implement.
     pub kind: Kind,
-    /// On which data model.
+    /// The data model to use.
     pub style: Style,
-    /// How often each client runs it.
+    /// The number of times that each client runs the recipe.
     pub rounds: u32,
-    /// How long a lease or a session lasts without renewal.
+    /// The lifetime of a lease or a session without renewal.
     pub ttl: Duration,
-    /// How long a client works with the lock, the leadership or the permit.
+    /// The time for which a client holds the lock, the leadership or the permit.
     pub hold: Duration,
-    /// How many clients a semaphore admits.
+    /// The number of clients that a semaphore admits.
     pub permits: u32,
-    /// The resource behind a lock refuses a token below the highest that it has seen.
+    /// Whether the resource that a lock protects refuses a token below the highest that it has seen.
     pub fencing: bool,
-    /// A leader or the holder of a permit stops when its own clock says that its lease may be over.
+    /// Whether a leader or permit holder stops once its lease may have expired by its own clock.
     pub step_down: bool,
 }
 
-/// What a recipe builds.
+/// The coordination primitive that a recipe implements.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Kind {
@@ -135,11 +134,11 @@ pub enum Kind {
     Election,
     /// At most `permits` clients at a time work.
     Semaphore,
-    /// No client goes on before all have arrived.
+    /// No client proceeds until all have arrived.
     Barrier,
     /// The first half of the clients enqueue, the others dequeue.
     Queue,
-    /// A publishes versions, and the others watch.
+    /// Client A publishes versions, and the others watch.
     Configuration,
 }
 
@@ -147,7 +146,7 @@ pub enum Kind {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Style {
-    /// Leases, revisions and watches that last.
+    /// Leases, revisions and persistent watches.
     #[default]
     Etcd,
     /// Sessions, ephemeral and sequential nodes, and watches that fire once.
@@ -209,6 +208,6 @@ fn is_one_key(keys: &Keys) -> bool {
     *keys == ONE_KEY
 }
 
-fn is_usual_think(think: &Distribution) -> bool {
+fn is_default_think(think: &Distribution) -> bool {
     *think == THINK
 }

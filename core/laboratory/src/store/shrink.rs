@@ -1,7 +1,6 @@
 //! Shrinking a counterexample: delta debugging over the steps of the script.
 //!
-//! Drawn operations are written into the script first. When no step can go under the same seed, other seeds are tried
-//! for the script without it: a fault often stands for delays that can also arise at random.
+//! Random operations are first turned into script steps. When no step can be removed under the same seed, the script without that step is tried with other seeds, since random delays can often have the same effect as a fault.
 
 use super::condition::Condition;
 use super::sim::Sim;
@@ -11,10 +10,11 @@ use switchyard_base::clock::Time;
 use switchyard_base::order::Sort as _;
 use switchyard_base::rng::Rng;
 
-/// What shrinking may cost, in the units of [`Sim::cost`]; then the smallest counterexample so far is the result.
+/// The total budget for shrinking, in the units of [`Sim::cost`]. Once it is spent, the smallest counterexample so far is the result.
 const BUDGET: u64 = 1_000_000;
-/// What other seeds may cost for a script without one step, and for one without all its faults.
+/// The budget for trying other seeds on a script with one step removed.
 const STEP_BUDGET: u64 = 4_000;
+/// The budget for trying other seeds on a script with all faults removed.
 const FAULTS_BUDGET: u64 = 50_000;
 /// Other seeds are tried once the script is this short.
 const RESEEDED_STEPS_MAX: usize = 12;
@@ -40,7 +40,7 @@ impl Shrinker {
         }
     }
 
-    /// Takes the candidate if it is valid and the condition holds in it.
+    /// Adopts `candidate` if it is valid and the condition holds in its run. Returns whether it was adopted.
     fn attempt(&mut self, candidate: &Store, seed: u64) -> bool {
         self.cost_spent += 1;
         if self.cost_spent >= BUDGET || candidate.check().is_err() {
@@ -57,7 +57,7 @@ impl Shrinker {
         holds
     }
 
-    fn write_out(&mut self) {
+    /*>>script_random_operations*/ fn write_out(&mut self) {
         let mut sim = Sim::with_recording(&self.store, self.seed);
         sim.run_to(Time::NEVER);
         let faults = self.store.script.iter().filter(|step| step.client.is_none()).cloned();
@@ -71,17 +71,17 @@ impl Shrinker {
         self.attempt(&candidate, self.seed);
     }
 
-    fn without(&self, place: usize) -> Store {
+    fn without(&self, index: usize) -> Store {
         let mut candidate = self.store.clone();
-        candidate.script.remove(place);
+        candidate.script.remove(index);
         candidate
     }
 
     fn remove_steps(&mut self) {
-        let whole = self.store.clone();
-        shrink((0..whole.script.len()).collect(), &mut |kept: &[usize]| {
-            let script = || kept.iter().map(|place| whole.script[*place].clone()).collect();
-            self.cost_spent < BUDGET && self.attempt(&Store { script: script(), ..whole.clone() }, self.seed)
+        let original = self.store.clone();
+        shrink((0..original.script.len()).collect(), &mut |indices: &[usize]| {
+            let script = || indices.iter().map(|index| original.script[*index].clone()).collect();
+            self.cost_spent < BUDGET && self.attempt(&Store { script: script(), ..original.clone() }, self.seed)
         });
     }
 
@@ -89,10 +89,10 @@ impl Shrinker {
         let steps = self.store.script.len();
         let mut faultless = self.store.clone();
         faultless.script.retain(|step| step.client.is_some());
-        // Quorums have no timer that a fault must outlast, so slow messages can nearly always stand for it.
+        // Quorums have no timer that a fault must outlast, so slow messages can nearly always replace the fault.
         let budget = if self.store.quorum.is_some() { BUDGET } else { FAULTS_BUDGET };
         steps <= RESEEDED_STEPS_MAX
-            && ((0..steps).any(|place| self.reseed(&self.without(place), STEP_BUDGET))
+            && ((0..steps).any(|index| self.reseed(&self.without(index), STEP_BUDGET))
                 || (1..steps).contains(&faultless.script.len()) && self.reseed(&faultless, budget))
     }
 
@@ -108,7 +108,7 @@ impl Shrinker {
         false
     }
 
-    /// One client less, half the drawn operations, or half the rounds of a recipe.
+    /// Tries to remove one client, half the random operations, or half the rounds of a recipe. Returns whether any attempt succeeded.
     fn reduce_a_count(&mut self) -> bool {
         let changes: [fn(&mut Store); 3] = [
             |store| store.clients.count -= 1,
@@ -126,21 +126,21 @@ impl Shrinker {
 /// Closes the gaps that a fault has left in a script. An even seed shortens each to at most 1, 2, 4 … 2,048 ms; an odd
 /// one scatters the steps over at most 128 ms, in any order and among any clients.
 fn close_gaps(store: &Store, seed: u64) -> Store {
-    let mut close_gaps = store.clone();
+    let mut compacted = store.clone();
     let mut rng = Rng::stream(seed, "gaps");
     let start = store.script.first().map_or(0, |step| step.at.0);
     if seed.is_multiple_of(2) {
-        for (place, pair) in store.script.windows(2).enumerate() {
+        for (index, pair) in store.script.windows(2).enumerate() {
             let gap = pair[1].at.0.saturating_sub(pair[0].at.0).min(1_000 << (seed / 2 % 12));
-            close_gaps.script[place + 1].at = Time(close_gaps.script[place].at.0 + gap);
+            compacted.script[index + 1].at = Time(compacted.script[index].at.0 + gap);
         }
     } else {
-        close_gaps.script.iter_mut().for_each(|step| step.at = Time(start + 1_000 * rng.below(16 << (seed / 2 % 4))));
+        compacted.script.iter_mut().for_each(|step| step.at = Time(start + 1_000 * rng.below(16 << (seed / 2 % 4))));
         let names = store.lane_names();
-        for client in close_gaps.script.iter_mut().filter_map(|step| step.client.as_mut()) {
+        for client in compacted.script.iter_mut().filter_map(|step| step.client.as_mut()) {
             client.clone_from(&names[rng.below(store.clients.count.into()) as usize]);
         }
-        close_gaps.script.order_by_key(|step| step.at);
+        compacted.script.order_by_key(|step| step.at);
     }
-    close_gaps
+    compacted
 }

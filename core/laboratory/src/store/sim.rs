@@ -1,8 +1,6 @@
-//! The event loop. A [`Sim`] can be cloned at any moment, and another seed gives the clone another future.
+//! The event loop of a store simulation. A [`Sim`] can be cloned at any time, and a clone with another seed continues differently.
 //!
-//! Clients, nodes and the resource are lanes, in that order. At one instant faults come first, then messages and
-//! timers, then the calls of the clients in their order; so an operation that is written into the script runs as it did
-//! when it was drawn.
+//! Each participant has an index, called its lane: first the clients, then the nodes, then the resource that a lock protects. At equal times, faults come first, then messages and timers, then client calls in client order. A random operation therefore runs identically once it is turned into a script step.
 
 use super::call::Call;
 use super::host::{Node, Proposal};
@@ -26,14 +24,14 @@ use switchyard_history::store::lock::Resource;
 const WORK_MAX: u64 = 120_000;
 /// A run is cut off when the history has this many operations.
 const HISTORY_MAX: usize = 2_000;
-/// How long replicas get to catch up after the last operation and the last fault.
+/// The time that replicas get to catch up after the last operation and the last fault.
 const SETTLE: Duration = Duration::from_secs(3);
 
 #[derive(Clone)]
 pub(super) enum Event {
-    /// A step of the script, by its place.
+    /// The script step at this index.
     Step(usize),
-    /// A message, with its place in the recording.
+    /// The arrival of a message, with its index in the recording.
     Deliver {
         from: usize,
         sent: Time,
@@ -42,16 +40,18 @@ pub(super) enum Event {
     },
     /// A client begins, or begins again after a crash.
     Start,
-    /// A client calls its next drawn operation.
+    /// A client starts its next random operation.
     DrawOperation,
-    /// An operation of a quorum has waited long enough for its replicas, or for its answer.
+    /// A sloppy-quorum operation stops waiting for its replicas and tries spare nodes.
     QuorumTimeout(usize),
+    /// A quorum operation times out.
     Deadline(usize),
     Handoff,
-    /// A call to the log, by its ticket, is sent again or given up.
+    /// The client request with this ID is sent again.
     Retry(u64),
+    /// The client request with this ID times out.
     Timeout(u64),
-    /// A timer of the protocol, with the number of the event that stands for it.
+    /// A protocol timer fires. The integer is the event's sequence number.
     Timer(AnyTimer, u64),
     Synced,
     Tick,
@@ -60,7 +60,7 @@ pub(super) enum Event {
     ClientTimer(ClientTimer, Session),
 }
 
-/// What a draw decides; each has its own numbers.
+/// The purpose of a random draw. Each purpose has its own random stream.
 #[derive(Clone, Copy)]
 pub(super) enum DrawPurpose {
     Latency,
@@ -72,10 +72,10 @@ pub(super) enum DrawPurpose {
 
 #[derive(Clone, Default)]
 pub(super) struct Lane {
-    /// Since when it is crashed.
+    /// The time of the crash, while the participant is down.
     pub down_since: Option<Time>,
     pub paused_since: Option<Time>,
-    /// What came while it was paused.
+    /// The events that arrived during a pause.
     pub deferred: Vec<Event>,
 }
 
@@ -92,25 +92,26 @@ pub(super) struct Sim<'a> {
     pub events: EventQueue<Event, AnyTimer>,
     pub work: u64,
     pub lanes: Vec<Lane>,
-    /// By sender and receiver.
+    /// The links, indexed by sender and then by receiver.
     pub links: Vec<Vec<Link>>,
     pub clients: Vec<Client>,
-    /// How many operations are yet to be drawn, and the last value that was drawn.
+    /// The number of random operations still to be generated.
     pub undrawn_count: u32,
+    /// The last value generated for a write.
     pub last_drawn_value: u32,
     pub steps_left: usize,
     pub quorum_state: QuorumState,
-    /// Empty with quorums.
+    /// The nodes of a log-based store. Empty for a quorum store.
     pub nodes: Vec<Node>,
-    /// What was applied first at each place of the log, on any node.
+    /// The entry that was first applied at each log index, on any node.
     pub chosen_entries: BTreeMap<Index, Option<Arc<Proposal>>>,
     pub calls: BTreeMap<u64, Call>,
-    pub last_ticket: u64,
-    /// Empty without a recipe.
+    /*>>last_request_id*/ pub last_ticket: u64,
+    /// Each client's progress through the coordination recipe. Empty if there is no recipe.
     pub recipe_clients: Vec<RecipeClient>,
     pub resource: Resource,
     pub journal: Journal,
-    /// Since when clients and script have nothing left to do.
+    /// The time since which the clients and the script have had nothing left to do.
     pub idle_since: Option<Time>,
     pub end_reason: Option<EndReason>,
 }
@@ -124,17 +125,17 @@ pub(super) enum EndReason {
 }
 
 impl<'a> Sim<'a> {
-    /// A run that keeps its history only. The store has passed its check.
+    /// Creates a simulation that records only the operation history. `store` must be valid.
     pub fn new(store: &'a Store, seed: u64) -> Self {
         Self::with(store, seed, Journal::new(store, JournalDetail::History))
     }
 
-    /// A run that keeps messages, marks and spans too.
+    /// Creates a simulation that also records messages, marks and spans for a diagram.
     pub fn with_recording(store: &'a Store, seed: u64) -> Self {
         Self::with(store, seed, Journal::new(store, JournalDetail::Drawn))
     }
 
-    fn with(store: &'a Store, seed: u64, journal: Journal) -> Self {
+    /*>>with_journal*/ fn with(store: &'a Store, seed: u64, journal: Journal) -> Self {
         let lane_names: Arc<[String]> = store.lane_names().into();
         let count = lane_names.len();
         let clients = store.clients.count as usize;
@@ -169,9 +170,9 @@ impl<'a> Sim<'a> {
             idle_since: None,
             end_reason: None,
         };
-        for (place, step) in store.script.iter().enumerate() {
+        for (index, step) in store.script.iter().enumerate() {
             let client = step.client.as_ref().and_then(|name| sim.lane(name));
-            sim.events.push(step.at, client.map_or(0, call_rank), client.unwrap_or(0), Event::Step(place));
+            sim.events.push(step.at, client.map_or(0, call_rank), client.unwrap_or(0), Event::Step(index));
         }
         for client in 0..clients {
             sim.schedule_after(store.clients.start, client, Event::Start);
@@ -211,17 +212,17 @@ impl<'a> Sim<'a> {
     }
 
     pub fn handle(&mut self, lane: usize, event: Event) {
-        let is_on_time = matches!(event, Event::Timer(timer, _) if timer.alarm() == Alarm::Expiry);
+        let fires_while_paused = matches!(event, Event::Timer(timer, _) if timer.alarm() == Alarm::Expiry);
         match event {
-            Event::Step(place) => {
+            Event::Step(index) => {
                 self.steps_left -= 1;
-                match self.store.script[place].client {
-                    Some(_) => self.on_script_step(lane, place),
-                    None => self.on_fault(&self.store.script[place]),
+                match self.store.script[index].client {
+                    Some(_) => self.on_script_step(lane, index),
+                    None => self.on_fault(&self.store.script[index]),
                 }
             }
             _ if self.lanes[lane].down_since.is_some() => {}
-            _ if self.lanes[lane].paused_since.is_some() && !is_on_time => self.lanes[lane].deferred.push(event),
+            _ if self.lanes[lane].paused_since.is_some() && !fires_while_paused => self.lanes[lane].deferred.push(event),
             Event::Deliver { from, sent, message_index, packet } => {
                 self.on_packet((from, lane), sent, message_index, packet)
             }
@@ -231,13 +232,13 @@ impl<'a> Sim<'a> {
             Event::QuorumTimeout(op) => self.on_quorum_timeout(lane, op),
             Event::Deadline(op) => self.on_deadline(lane, op),
             Event::Handoff => self.on_handoff(lane),
-            Event::Retry(ticket) => self.send_call(ticket),
-            Event::Timeout(ticket) => self.on_reply(ticket, None),
+            Event::Retry(request_id) => self.send_call(request_id),
+            Event::Timeout(request_id) => self.on_reply(request_id, None),
             Event::Timer(timer, number) => self.on_timer(lane, timer, number),
             Event::Synced => self.on_synced(lane),
             Event::Tick => self.on_tick(lane),
             Event::Expire(session, renewal) => self.on_expire(lane, session, renewal),
-            Event::ClientTimer(cue, session) => self.on_client_timer(lane, cue, session),
+            Event::ClientTimer(timer, session) => self.on_client_timer(lane, timer, session),
         }
     }
 
@@ -245,28 +246,28 @@ impl<'a> Sim<'a> {
         self.events.push(self.now + delay, DEFAULT_RANK, lane, event);
     }
 
-    /// The numbers for one decision about `place` in this millisecond.
-    pub fn rng_for(&self, dice: DrawPurpose, place: usize) -> Rng {
-        Rng::at(self.seed, [(dice as u64) << 32 | place as u64, self.now.0 / 1_000])
+    /// Returns the random stream for `purpose` and `subject` (a lane or a link) in the current millisecond.
+    pub fn rng_for(&self, purpose: DrawPurpose, subject: usize) -> Rng {
+        Rng::at(self.seed, [(purpose as u64) << 32 | subject as u64, self.now.0 / 1_000])
     }
 
     pub fn lane(&self, name: &str) -> Option<usize> {
-        self.lane_names.iter().position(|known| known == name)
+        self.lane_names.iter().position(|candidate| candidate == name)
     }
 
-    /// The lane of the first node.
+    /// Returns the lane of the first node.
     pub fn first_node(&self) -> usize {
         self.clients.len()
     }
 
-    /// True when some read relies on [`super::machine::StateMachine::closed_timestamp`].
+    /// Returns whether any read relies on [`super::machine::StateMachine::closed_timestamp`].
     pub fn bounds_staleness(&self) -> bool {
         let levels = self.store.script.iter().filter_map(|step| step.consistency);
         levels.chain([self.store.consistency]).any(|level| level == Level::BoundedStaleness)
     }
 }
 
-/// The rank of a client's calls within an instant.
+/// Returns the rank that orders a client's calls among events at the same time.
 pub(super) fn call_rank(client: usize) -> u8 {
     2 + client as u8
 }

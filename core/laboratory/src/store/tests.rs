@@ -1,4 +1,4 @@
-//! Tests of the store, and what they share.
+//! Tests of the store, and their shared helpers.
 
 mod builtins;
 mod files;
@@ -22,7 +22,7 @@ fn builtin(name: &str) -> File {
     from_text(BUILTINS.iter().find(|builtin| builtin.0 == name).unwrap().2).unwrap()
 }
 
-fn shown(name: &str) -> Recording {
+/*>>run_builtin*/ fn shown(name: &str) -> Recording {
     let File { seed, store } = builtin(name);
     store.check().unwrap();
     store.run(seed)
@@ -38,29 +38,29 @@ fn hunt(store: &Store, condition: &str, seeds: Range<u64>) -> Option<Counterexam
     store.hunt(condition, seeds, &mut |_| true).unwrap()
 }
 
-/// The verdict on the recording's own promise.
+/// Checks the history against the consistency model that the recording claims.
 fn verdict(recording: &Recording) -> Holds {
     judge(recording.history.as_ref().unwrap(), &recording.question.unwrap()).unwrap().holds
 }
 
-fn judged(recording: &Recording, consistency: &str) -> Holds {
+/*>>verdict_under*/ fn judged(recording: &Recording, consistency: &str) -> Holds {
     let history = recording.history.as_ref().unwrap();
     let question = Question { consistency: Consistency::named(consistency).unwrap(), ..Question::about(history) };
     judge(history, &question).unwrap().holds
 }
 
-/// What the operations of one name returned, in the order of their calls; `?` without an answer.
+/// Returns the results of the operations called `name`, in call order, with `?` for an unanswered one.
 fn answers(recording: &Recording, name: &str) -> Vec<String> {
     let named = recording.history.as_ref().unwrap().operations.iter().filter(|operation| operation.name == name);
     named.map(|operation| operation.answer().map_or("?".to_owned(), Value::to_string)).collect()
 }
 
-/// The marks whose words contain `part`, each behind the name of its lane.
+/// Returns the diagram annotations that contain `part`, each prefixed with its participant's name.
 fn marks(recording: &Recording, part: &str) -> Vec<String> {
     let found = recording.marks.iter().filter(|mark| mark.text.en.contains(part));
     found.map(|mark| format!("{} {}", recording.lanes[mark.lane], mark.text.en)).collect()
 }
 
-fn tells(recording: &Recording, part: &str) -> bool {
+/*>>summary_contains*/ fn tells(recording: &Recording, part: &str) -> bool {
     recording.facts.iter().any(|fact| fact.en.contains(part))
 }

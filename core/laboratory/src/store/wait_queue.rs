@@ -1,4 +1,4 @@
-//! The lock, the election and the semaphore: clients wait in a line of items that end with their leases.
+//! The lock, election and semaphore recipes. Clients wait in a queue of items, each of which is deleted when its lease ends.
 //!
 //! 1. Open a session, and renew it three times in each `ttl`.
 //! 2. Create an item that the session owns. Its create revision, or its sequence number, is the fencing token.
@@ -6,9 +6,7 @@
 //! 4. Otherwise watch the item before, or for a semaphore all of them, and go back to 3.
 //! 5. Work for `hold`; under a lock, write to the resource; close the session.
 //!
-//! The holder of a lock does not look at its lease before it writes: a pause between the look and the write would
-//! defeat that anyway (Kleppmann, *How to do distributed locking*, 2016). With the mistake `release_any`, step 5 deletes the first
-//! item, like a `DEL` of a Redis lock that does not compare the owner.
+//! The holder of a lock does not check its lease before it writes: a pause between the check and the write would defeat that anyway (Kleppmann, *How to do distributed locking*, 2016). With the injected bug `release_any`, step 5 deletes the first item, like a `DEL` of a Redis lock that does not compare the owner.
 
 use super::Kind;
 use super::call::Call;
@@ -27,6 +25,8 @@ pub(super) const MUTUAL_EXCLUSION: &str = "mutual_exclusion";
 pub(super) const ONE_LEADER: &str = "one_leader";
 pub(super) const PERMITS: &str = "permits";
 
+const RENEWALS_PER_TTL: u64 = 3;
+
 impl Sim<'_> {
     pub fn join_wait_queue(&mut self, client: usize) {
         self.open_op(client, "acquire", self.lock_key(), Action::Acquire);
@@ -36,9 +36,9 @@ impl Sim<'_> {
     pub fn on_lock_reply(&mut self, call: Call, reply: Option<Reply>) {
         let client = call.client;
         let ttl = self.recipe().ttl;
-        let member = &mut self.recipe_clients[client];
-        let session = member.session;
-        let phase = member.phase;
+        let state = &mut self.recipe_clients[client];
+        let session = state.session;
+        let phase = state.phase;
         match (&call.command, reply) {
             (Command::CloseSession(_) | Command::Unlock(_), reply) => {
                 let answer = |reply: Reply| if reply.succeeded { Value::Nil } else { Value::Flag(false) };
@@ -56,11 +56,11 @@ impl Sim<'_> {
             (Command::Exists(..), Some(reply)) if reply.succeeded => self.wait_for_watch(client),
             (Command::Exists(..), Some(_)) => self.poll(client),
             (_, Some(Reply { succeeded: false, .. })) => self.lose_lease(client),
-            (Command::RenewSession(_), Some(_)) => member.lease_expiry = member.lease_expiry.max(call.began + ttl),
+            (Command::RenewSession(_), Some(_)) => state.lease_expiry = state.lease_expiry.max(call.began + ttl),
             (Command::OpenSession(_), Some(_)) => {
-                member.lease_expiry = call.began + ttl;
-                let name = member.item_name();
-                self.schedule_after(Duration(ttl.0 / 3), client, Event::ClientTimer(ClientTimer::Renew, session));
+                state.lease_expiry = call.began + ttl;
+                let name = state.item_name();
+                self.schedule_after(Duration(ttl.0 / RENEWALS_PER_TTL), client, Event::ClientTimer(ClientTimer::Renew, session));
                 self.call(client, Command::Create { name, value: session.client.into(), owner: Some(session) });
             }
             (Command::List(_), Some(reply)) => self.on_wait_queue(client, &reply.items),
@@ -68,22 +68,22 @@ impl Sim<'_> {
         }
     }
 
-    pub fn on_lock_timer(&mut self, client: usize, cue: ClientTimer) {
-        let member = &self.recipe_clients[client];
-        let session = member.session;
-        let lease = member.lease_expiry;
-        let token = member.value;
-        match (cue, member.phase) {
+    pub fn on_lock_timer(&mut self, client: usize, timer: ClientTimer) {
+        let state = &self.recipe_clients[client];
+        let session = state.session;
+        let lease_expiry = state.lease_expiry;
+        let token = state.value;
+        match (timer, state.phase) {
             (ClientTimer::Renew, Phase::Calling | Phase::Waiting(_) | Phase::Holding | Phase::Writing) => {
                 self.schedule_after(
-                    Duration(self.recipe().ttl.0 / 3),
+                    Duration(self.recipe().ttl.0 / RENEWALS_PER_TTL),
                     client,
                     Event::ClientTimer(ClientTimer::Renew, session),
                 );
                 self.call(client, Command::RenewSession(session));
             }
-            (ClientTimer::LeaseExpiry, Phase::Holding) if self.now < lease => {
-                self.events.push(lease, DEFAULT_RANK, client, Event::ClientTimer(cue, session));
+            (ClientTimer::LeaseExpiry, Phase::Holding) if self.now < lease_expiry => {
+                self.events.push(lease_expiry, DEFAULT_RANK, client, Event::ClientTimer(timer, session));
             }
             (ClientTimer::LeaseExpiry, Phase::Holding) => self.lose_lease(client),
             (ClientTimer::WorkDone, Phase::Holding) if self.recipe().kind == Kind::Lock => {
@@ -104,7 +104,7 @@ impl Sim<'_> {
         }
     }
 
-    /// A write reaches the resource.
+    /// Handles a write that reaches the resource which the lock protects.
     pub fn on_resource_write(&mut self, (client, lane): (usize, usize), op: usize, token: u64) {
         let is_accepted = self.resource.write(token);
         let name = self.lane_names[client].clone();
@@ -117,11 +117,11 @@ impl Sim<'_> {
                 text!("takes the old token {token} of {name}", "接受了 {name} 的旧令牌 {token}")
             });
             let other = &self.lane_names[other];
-            let words = text!(
+            let message = text!(
                 "The resource takes a write of {name} with token {token} after one of {other} with token {highest}.",
                 "资源在接受 {other} 持令牌 {highest} 的写入之后，又接受了 {name} 持令牌 {token} 的写入。",
             );
-            self.record_violation(FENCING, words);
+            self.record_violation(FENCING, message);
         } else {
             self.journal.newest_writer = Some((token, client));
             self.mark(lane, Severity::Plain, || text!("takes token {token} of {name}", "接受 {name} 的令牌 {token}"));
@@ -129,23 +129,23 @@ impl Sim<'_> {
         self.send(lane, client, Packet::ResourceReply { op, is_accepted });
     }
 
-    /// The resource has answered a write, or the client has given up on it.
-    pub fn on_resource_reply(&mut self, client: usize, op: usize, is_taken: Option<bool>) {
+    /// Handles the resource's reply to a write. `is_accepted` is `None` if the write timed out.
+    pub fn on_resource_reply(&mut self, client: usize, op: usize, is_accepted: Option<bool>) {
         if self.recipe_clients[client].op == Some(op) {
-            let outcome = |is_taken| if is_taken { Outcome::Ok(Value::Nil) } else { Outcome::Failed };
-            self.close_op(client, is_taken.map_or(Outcome::Unknown, outcome));
+            let outcome = |is_accepted| if is_accepted { Outcome::Ok(Value::Nil) } else { Outcome::Failed };
+            self.close_op(client, is_accepted.map_or(Outcome::Unknown, outcome));
             self.leave(client);
         }
     }
 
-    /// Ends the span in which the client took itself for a holder.
+    /// Records the time span during which the client believed that it was a holder.
     pub fn end_holding(&mut self, client: usize) {
         let kind = self.recipe().kind;
-        let member = &self.recipe_clients[client];
-        if matches!(member.phase, Phase::Holding | Phase::Writing) {
-            let token = member.value;
-            let end = if self.steps_down() { member.lease_expiry.min(self.now) } else { self.now };
-            self.span(client, member.since..end, Severity::Good, || match kind {
+        let state = &self.recipe_clients[client];
+        if matches!(state.phase, Phase::Holding | Phase::Writing) {
+            let token = state.value;
+            let end = if self.steps_down() { state.lease_expiry.min(self.now) } else { self.now };
+            self.span(client, state.since..end, Severity::Good, || match kind {
                 Kind::Election => text!("leader", "领导者"),
                 Kind::Semaphore => text!("has a permit", "持有许可"),
                 _ => text!("has token {token}", "持有令牌 {token}"),
@@ -166,54 +166,54 @@ impl Sim<'_> {
     }
 
     fn on_wait_queue(&mut self, client: usize, items: &[Item]) {
-        let member = &self.recipe_clients[client];
-        let own = format!("/{}-", member.item_name());
-        match items.iter().position(|item| item.path.contains(&own)) {
+        let state = &self.recipe_clients[client];
+        let item_prefix = format!("/{}-", state.item_name());
+        match items.iter().position(|item| item.path.contains(&item_prefix)) {
             None => self.lose_lease(client),
-            Some(place) if place >= self.permits() && self.recipe().kind == Kind::Semaphore => {
+            Some(position) if position >= self.permits() && self.recipe().kind == Kind::Semaphore => {
                 self.wait_for_watch(client)
             }
-            Some(place) if place >= self.permits() => {
-                self.call(client, Command::Exists(member.session, items[place - 1].path.clone()));
+            Some(position) if position >= self.permits() => {
+                self.call(client, Command::Exists(state.session, items[position - 1].path.clone()));
             }
-            Some(_) if self.steps_down() && self.now >= member.lease_expiry => self.lose_lease(client),
-            Some(place) => self.hold(client, items[place].order as u32),
+            Some(_) if self.steps_down() && self.now >= state.lease_expiry => self.lose_lease(client),
+            Some(position) => self.hold(client, items[position].order as u32),
         }
     }
 
     fn hold(&mut self, client: usize, token: u32) {
         let kind = self.recipe().kind;
-        let member = &mut self.recipe_clients[client];
-        member.phase = Phase::Holding;
-        member.since = self.now;
-        member.value = token;
-        let session = member.session;
-        let lease = member.lease_expiry;
+        let state = &mut self.recipe_clients[client];
+        state.phase = Phase::Holding;
+        state.since = self.now;
+        state.value = token;
+        let session = state.session;
+        let lease_expiry = state.lease_expiry;
         self.close_op(client, Outcome::Ok(int(token)));
         self.journal.grants += 1;
         self.schedule_after(self.recipe().hold, client, Event::ClientTimer(ClientTimer::WorkDone, session));
         if self.steps_down() {
-            self.events.push(lease, DEFAULT_RANK, client, Event::ClientTimer(ClientTimer::LeaseExpiry, session));
+            self.events.push(lease_expiry, DEFAULT_RANK, client, Event::ClientTimer(ClientTimer::LeaseExpiry, session));
         }
         // A lock's holder does not step down, so it is expected to overlap with the next once its lease is over.
         let ends_with_lease = self.steps_down() || kind == Kind::Lock;
-        let holders = self.recipe_clients.iter().zip(self.lane_names.iter()).filter(|(member, _)| {
-            matches!(member.phase, Phase::Holding | Phase::Writing)
-                && (!ends_with_lease || self.now < member.lease_expiry)
+        let holders = self.recipe_clients.iter().zip(self.lane_names.iter()).filter(|(state, _)| {
+            matches!(state.phase, Phase::Holding | Phase::Writing)
+                && (!ends_with_lease || self.now < state.lease_expiry)
         });
         let names: Vec<_> = holders.map(|(_, name)| name.as_str()).collect();
         let count = names.len();
         let en = names.join(" and ");
         let zh = names.join("、");
         self.journal.holders_max = self.journal.holders_max.max(count);
-        let tone = if count > self.permits() { Severity::Bad } else { Severity::Good };
-        self.mark(client, tone, || match kind {
+        let severity = if count > self.permits() { Severity::Bad } else { Severity::Good };
+        self.mark(client, severity, || match kind {
             Kind::Election => text!("is elected", "当选"),
             Kind::Semaphore => text!("gets a permit", "获得许可"),
             _ => text!("gets the lock with token {token}", "获得锁，令牌为 {token}"),
         });
         match kind {
-            _ if tone == Severity::Good => {}
+            _ if severity == Severity::Good => {}
             Kind::Election => {
                 self.record_violation(ONE_LEADER, text!("{en} lead at the same time.", "{zh} 同时自认为是领导者。"))
             }

@@ -1,4 +1,4 @@
-//! Clients that read and write: which operation comes next, and what a session remembers for its guarantees.
+//! Clients that read and write: the choice of their next operation, and the session state that their guarantees need.
 
 use super::call::ReadTarget;
 use super::journal::JournalDetail;
@@ -14,21 +14,23 @@ use switchyard_history::{Access, Action, Outcome, Value};
 
 #[derive(Clone, Default)]
 pub(super) struct Client {
-    /// The operation that it waits for, by its place in the history, and how it is served.
+    /// The pending operation's index in the history, and its consistency level.
     pub open_operation: Option<(usize, Level)>,
-    /// True while a drawn operation is due.
+    /// Whether the next random operation is already scheduled.
     is_thinking: bool,
     /// Steps of the script that wait for the open operation.
     backlog: VecDeque<usize>,
-    /// The node that it takes for the leader, counted from 0.
+    /// The zero-based index of the node that the client believes to be the leader.
     pub leader: usize,
-    /// The highest revision of the store, of a write that it read, and of a write of its own.
+    /// The highest store revision that the client has seen.
     seen: Revision,
+    /// The highest revision of a write that the client has read.
     read: Revision,
+    /// The revision of the client's last write.
     written: Revision,
-    /// By key, its own last write.
-    own: BTreeMap<String, (u32, Revision)>,
-    /// By key, the value that it saw last.
+    /// The value and revision of the client's last write to each key.
+    /*>>last_writes*/ own: BTreeMap<String, (u32, Revision)>,
+    /// The value that the client last saw for each key.
     values: BTreeMap<String, u32>,
 }
 
@@ -37,12 +39,12 @@ impl Sim<'_> {
         let Client { open_operation, backlog, .. } = &self.clients[client];
         self.lanes[client].down_since.is_some()
             || match self.recipe_clients.get(client) {
-                Some(member) => member.is_done(),
+                Some(recipe_client) => recipe_client.is_done(),
                 None => open_operation.is_none() && backlog.is_empty() && self.undrawn_count == 0,
             }
     }
 
-    /// The end of a think time. It is a whole millisecond, so that a shrunk script has short times.
+    /// Returns the end of a random think time, rounded up to a whole millisecond so that a shrunk script has readable times.
     pub fn think_end(&self, client: usize) -> Time {
         let end = self.now + self.think_sampler.sample(&mut self.rng_for(DrawPurpose::Think, client));
         Time((end.0 / 1_000 + 1) * 1_000)
@@ -79,7 +81,7 @@ impl Sim<'_> {
         }
     }
 
-    /// The open operation of a client is over, with an answer or without.
+    /// Completes the client's pending operation with `outcome`, and moves on to the next.
     pub fn finish_operation(&mut self, client: usize, outcome: Outcome) {
         if let Some((op, _)) = self.clients[client].open_operation.take() {
             self.record_answer(op, outcome);
@@ -88,44 +90,44 @@ impl Sim<'_> {
         self.think(client);
     }
 
-    /// The session outlives the crash, as if it were on the client's disk.
+    /// Drops a crashed client's pending operations. Its session state survives, as if it were on disk.
     pub fn crash_client(&mut self, client: usize) {
         self.calls.retain(|_, call| call.client != client);
-        let own = &mut self.clients[client];
-        own.open_operation = None;
-        own.is_thinking = false;
-        own.backlog.clear();
+        let state = &mut self.clients[client];
+        state.open_operation = None;
+        state.is_thinking = false;
+        state.backlog.clear();
     }
 
-    /// The log has answered the open operation.
+    /// Handles the store's reply to the client's pending operation.
     pub fn on_data_reply(&mut self, client: usize, op: &Op, reply: &Reply) {
-        let own = &mut self.clients[client];
-        let Some((place, level)) = own.open_operation else { return };
-        let mut found = Vec::new();
+        let state = &mut self.clients[client];
+        let Some((index, level)) = state.open_operation else { return };
+        let mut read_values = Vec::new();
         for (key, item) in op.reads().iter().zip(&reply.items) {
-            let overlay = own.own.get(key).filter(|_| matches!(level, Level::Causal | Level::Session));
+            let overlay = state.own.get(key).filter(|_| matches!(level, Level::Causal | Level::Session));
             let value = match overlay.filter(|(_, revision)| *revision >= item.order) {
                 Some((value, _)) => *value,
                 None => {
-                    own.read = own.read.max(item.order);
+                    state.read = state.read.max(item.order);
                     item.value
                 }
             };
-            own.values.insert(key.clone(), value);
-            found.push(value);
+            state.values.insert(key.clone(), value);
+            read_values.push(value);
         }
-        own.seen = own.seen.max(reply.revision);
+        state.seen = state.seen.max(reply.revision);
         for (key, value) in op.writes().into_iter().filter(|_| reply.succeeded) {
-            own.written = reply.revision;
-            own.own.insert(key.clone(), (value, reply.revision));
-            own.values.insert(key.clone(), value);
+            state.written = reply.revision;
+            state.own.insert(key.clone(), (value, reply.revision));
+            state.values.insert(key.clone(), value);
         }
         let answer = match op {
-            _ if matches!(self.journal.operations[place].action, Action::Transaction(_)) => {
-                self.journal.operations[place].action = as_transaction(op, Some((&found, reply.succeeded)));
+            _ if matches!(self.journal.operations[index].action, Action::Transaction(_)) => {
+                self.journal.operations[index].action = as_transaction(op, Some((&read_values, reply.succeeded)));
                 Value::Nil
             }
-            Op::Read(_) => int(found.first().copied().unwrap_or(0)),
+            Op::Read(_) => int(read_values.first().copied().unwrap_or(0)),
             Op::Cas(_) => Value::Flag(reply.succeeded),
             Op::Write(..) | Op::Transaction(_) => Value::Nil,
         };
@@ -166,16 +168,16 @@ impl Sim<'_> {
             }
             _ => ("txn", "", as_transaction(&op, None)),
         };
-        let place = self.record_call(client, name, key, action);
+        let index = self.record_call(client, name, key, action);
         let level =
             if step.read.is_some() { step.consistency.unwrap_or(self.store.consistency) } else { Level::Linearizable };
-        self.clients[client].open_operation = Some((place, level));
+        self.clients[client].open_operation = Some((index, level));
         if self.store.quorum.is_some() {
-            self.begin_quorum_round(client, place, op);
-        } else if let Some(need) = self.read_target(client, level) {
+            self.begin_quorum_round(client, index, op);
+        } else if let Some(target) = self.read_target(client, level) {
             let via = step.via.as_ref().and_then(|name| self.lane(name)).unwrap_or_else(|| self.any_replica(client));
             step.via = Some(self.lane_names[via].clone());
-            self.call_at(client, Command::Data(op), need, via);
+            self.call_at(client, Command::Data(op), target, via);
         } else {
             self.call(client, Command::Data(op));
         }
@@ -184,14 +186,14 @@ impl Sim<'_> {
         }
     }
 
-    /// What a replica has to have before it answers a read; none for what only the leader answers.
+    /// Returns the state that a replica must reach before it answers a read, or `None` if only the leader may answer.
     fn read_target(&self, client: usize, level: Level) -> Option<ReadTarget> {
-        let own = &self.clients[client];
+        let state = &self.clients[client];
         let (revision, closed) = match level {
             Level::Linearizable => return None,
-            Level::Sequential => (own.seen, 0),
-            Level::Causal | Level::Session | Level::MonotonicReads => (own.read, 0),
-            Level::ReadYourWrites => (own.written, 0),
+            Level::Sequential => (state.seen, 0),
+            Level::Causal | Level::Session | Level::MonotonicReads => (state.read, 0),
+            Level::ReadYourWrites => (state.written, 0),
             Level::BoundedStaleness => (0, self.now.0.saturating_sub(self.store.staleness.0)),
             Level::MonotonicWrites | Level::WritesFollowReads | Level::Eventual => (0, 0),
         };
@@ -205,11 +207,11 @@ impl Sim<'_> {
     }
 }
 
-/// In a history with transactions every operation is one. `found` has what it read, and whether it wrote.
-fn as_transaction(op: &Op, found: Option<(&[u32], bool)>) -> Action {
-    let value = |place: usize| found.and_then(|(values, _)| values.get(place)).map_or(Value::Nil, |value| int(*value));
-    let reads = op.reads().iter().enumerate().map(|(place, key)| Access::Read(key.as_str().into(), value(place)));
-    let writes = op.writes().into_iter().filter(|_| found.is_none_or(|(_, succeeded)| succeeded));
+/// Converts `op` to a transaction, since a history with transactions may contain nothing else. `result` holds the values read and whether the writes took effect.
+fn as_transaction(op: &Op, result: Option<(&[u32], bool)>) -> Action {
+    let value = |index: usize| result.and_then(|(values, _)| values.get(index)).map_or(Value::Nil, |value| int(*value));
+    let reads = op.reads().iter().enumerate().map(|(index, key)| Access::Read(key.as_str().into(), value(index)));
+    let writes = op.writes().into_iter().filter(|_| result.is_none_or(|(_, succeeded)| succeeded));
     Action::Transaction(
         reads.chain(writes.map(|(key, value)| Access::Write(key.as_str().into(), int(value)))).collect(),
     )

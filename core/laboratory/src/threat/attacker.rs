@@ -1,7 +1,6 @@
-//! The attacker: what it sees, and how it makes its attempts.
+//! The simulated attacker: what it observes, and how it carries out attacks. A lane is the index of a client or node.
 //!
-//! It does not know which defences are on. It encloses the best credential and signature that it can derive, and sends
-//! within a session whose key it has, or else in the clear. When that is refused as not encrypted, it opens a session.
+//! The attacker does not know which defences are enabled. It attaches the best credential and signature that it can derive, and sends within a session whose key it has, or else in the clear. If the message is refused as not encrypted, it opens a session.
 
 use super::channel::encrypt_record;
 use super::envelope::{Body, Command, Credential, Refusal, SignedMessage};
@@ -20,39 +19,39 @@ const FORGED_SERIALS: u64 = 1_000_000;
 #[derive(Default)]
 pub(super) struct AttackerState {
     pub knowledge: Knowledge,
-    /// All that it was given or has read.
+    /// All terms that the attacker was given or has read.
     pub seen_terms: Vec<Term>,
-    /// Each term that it sent, with the length of `seen` at that moment.
+    /// Each term that the attacker sent, with the length of `seen_terms` at that time.
     pub sent_terms: Vec<(usize, Term)>,
     pub attack_steps: Vec<AttackStep>,
     pub read_count: u32,
     pub dropped_count: u32,
     /// The last packet read from each sender.
     recorded: BTreeMap<usize, Packet>,
-    /// The links on which it drops, and until when.
+    /// The links on which the attacker drops packets, each with the end time.
     cuts: Vec<([String; 2], u64)>,
-    /// The clients whose next command it waits for, with what it sends instead.
+    /// The clients whose next command is to be intercepted, each with the replacement action.
     intercepts: BTreeMap<usize, Action>,
-    /// The control nodes in whose place it votes.
+    /// The control nodes whose votes the attacker forges.
     impersonated: BTreeSet<usize>,
 }
 
 pub(super) struct AttackStep {
     pub description: Text,
     pub outcome: AttackOutcome,
-    /// What it sends under which name, and to which lane.
+    /// The claimed sender, the receiver and the body of the forged message, if any.
     forgery: Option<([usize; 2], Body)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum AttackOutcome {
-    /// Nothing has come of it by the end.
+    /// The attack has had no result so far.
     Open,
     Succeeded,
     Refused(Refusal),
-    /// The threat model does not give it the power.
+    /// The threat model does not give the attacker the required capability.
     NotCapable,
-    /// It lacks the message, the key or the entry.
+    /// The attacker lacks the required message, key or log entry.
     MissingInput,
 }
 
@@ -65,39 +64,39 @@ impl Sim<'_> {
         for name in attacker.stolen_keys.iter().chain(&attacker.captured) {
             self.take_key(self.lane(name));
         }
-        for (place, attempt) in attacker.script.iter().enumerate() {
+        for (index, attempt) in attacker.script.iter().enumerate() {
             for repetition in 0..u64::from(attempt.times) {
                 self.schedule_after(
                     attempt.at.0 + repetition * attempt.every.0,
                     self.attacker_lane(),
-                    Event::Attempt(place),
+                    Event::Attempt(index),
                 );
             }
         }
     }
 
-    /// A node has made a secret, which the attacker gets if it is inside.
+    /// Reveals a node's new secret to the attacker if that node is captured.
     pub fn leak(&mut self, lane: usize, secret: Term) {
         if self.is_captured(lane) {
             self.learn(secret);
         }
     }
 
-    pub fn on_attempt(&mut self, place: usize) {
-        match &self.threat.attacker.script[place].tries {
+    pub fn on_attempt(&mut self, index: usize) {
+        match &self.threat.attacker.script[index].tries {
             Attack::Replay(name) => self.replay(self.lane(name)),
-            Attack::Forge { of, command } => {
-                let client = self.lane(of);
+            Attack::Forge { of: victim, command } => {
+                let client = self.lane(victim);
                 let serial = FORGED_SERIALS + self.events.next_number();
                 self.forge([client, self.leader()], Body::Command(Command { client, serial, action: command.clone() }));
             }
-            Attack::Alter { of, command } => _ = self.attacker_state.intercepts.insert(self.lane(of), command.clone()),
+            Attack::Alter { of: victim, command } => _ = self.attacker_state.intercepts.insert(self.lane(victim), command.clone()),
             Attack::Heartbeat(name) => self.forge([self.lane(name), self.leader()], Body::Heartbeat),
-            Attack::Drop { between, lasting } => self.attacker_state.cuts.push((between.clone(), self.now + lasting.0)),
+            Attack::Drop { between, lasting: duration } => self.attacker_state.cuts.push((between.clone(), self.now + duration.0)),
             Attack::VoteTwice(name) => _ = self.attacker_state.impersonated.insert(self.lane(name)),
-            Attack::Erase { of, entry } => {
-                let lane = self.lane(of);
-                let what = text!("erases entry {entry} of the log of {of}", "删除 {of} 日志的第 {entry} 条");
+            Attack::Erase { of: victim, entry } => {
+                let lane = self.lane(victim);
+                let description = text!("erases entry {entry} of the log of {victim}", "删除 {victim} 日志的第 {entry} 条");
                 let outcome = if !self.is_captured(lane) {
                     AttackOutcome::NotCapable
                 } else if self.node_mut(lane).audit_log.erase(*entry as usize) {
@@ -106,14 +105,14 @@ impl Sim<'_> {
                     AttackOutcome::MissingInput
                 };
                 if outcome == AttackOutcome::Succeeded {
-                    self.mark(self.attacker_lane(), Severity::Fault, what.clone());
+                    self.mark(self.attacker_lane(), Severity::Fault, description.clone());
                 }
-                self.record_step(what, outcome);
+                self.record_step(description, outcome);
             }
         }
     }
 
-    /// Shows the attacker a packet of the cluster. True if it takes the packet off the wire.
+    /// Lets the attacker observe a packet sent by the cluster. Returns whether the attacker intercepts it.
     pub fn tap(&mut self, packet: &Packet) -> bool {
         let ends = [packet.from, packet.to];
         let is_handshake = self.decrypt(packet).is_some_and(|body| body.is_handshake());
@@ -129,8 +128,8 @@ impl Sim<'_> {
             .cuts
             .iter()
             .any(|(between, until)| self.now < *until && self.matches_link(between, ends));
-        let is_taken = self.can(Power::Drop, ends) && (is_cut || self.substitute(packet).is_some());
-        if !is_taken && !is_handshake && self.attacker_state.intercepts.remove(&packet.from).is_some() {
+        let is_intercepted = self.can(Power::Drop, ends) && (is_cut || self.substitute(packet).is_some());
+        if !is_intercepted && !is_handshake && self.attacker_state.intercepts.remove(&packet.from).is_some() {
             let client = self.name(packet.from);
             let outcome = if self.can(Power::Read, ends) && self.can(Power::Drop, ends) {
                 AttackOutcome::MissingInput
@@ -139,11 +138,11 @@ impl Sim<'_> {
             };
             self.record_step(text!("alters a command of {client}", "篡改 {client} 的命令"), outcome);
         }
-        self.attacker_state.dropped_count += u32::from(is_taken);
-        is_taken
+        self.attacker_state.dropped_count += u32::from(is_intercepted);
+        is_intercepted
     }
 
-    /// A packet reaches the attacker: one that it took off the wire, or the answer to its own `Hello`.
+    /// Handles a packet that reaches the attacker: either an intercepted one, or the reply to its own `Hello`.
     pub fn on_intercepted(&mut self, packet: &Packet) {
         if let Origin::AttackStep(attack_step) = packet.origin {
             self.learn(packet.term.clone());
@@ -158,7 +157,7 @@ impl Sim<'_> {
         self.attacker_state.attack_steps[attack_step].outcome = AttackOutcome::Succeeded;
     }
 
-    /// False where the attacker goes on with a handshake.
+    /// Handles the refusal of an attack. Returns true if the refusal is final, and false if the attacker retries with a handshake.
     pub fn on_attack_refused(&mut self, attack_step: usize, refusal: Refusal) -> bool {
         let AttackStep { outcome, forgery, .. } = &mut self.attacker_state.attack_steps[attack_step];
         let Some((ends, _)) = forgery.clone().filter(|_| refusal == Refusal::NotEncrypted) else {
@@ -178,7 +177,7 @@ impl Sim<'_> {
         false
     }
 
-    /// What the attacker wants to send in place of a packet that it can read, and between which ends.
+    /// Returns the sender, receiver and body of the forgery that should replace `packet`, if the attacker can read it and wants to replace it.
     fn substitute(&self, packet: &Packet) -> Option<([usize; 2], Body)> {
         let from = packet.from;
         let to = packet.to;
@@ -195,13 +194,13 @@ impl Sim<'_> {
     }
 
     fn decrypt(&self, packet: &Packet) -> Option<Body> {
-        let letter = match &packet.term {
+        let message = match &packet.term {
             Term::Encrypted(key, plaintext) if self.attacker_state.knowledge.can_derive(key) => {
                 plaintext.items().pop()?
             }
             term => term,
         };
-        Body::of(&SignedMessage::of(letter)?.content).cloned()
+        Body::of(&SignedMessage::of(message)?.content).cloned()
     }
 
     fn replay(&mut self, from: usize) {
@@ -243,14 +242,14 @@ impl Sim<'_> {
         self.inject(Packet { from, to, term, label, origin: Origin::AttackStep(attack_step) });
     }
 
-    /// A content with the latest known credential of `from`, preferring one whose private key is known.
+    /// Wraps `content` with the latest known credential of `from`, preferring one whose private key is known.
     fn best_envelope(&mut self, [from, to]: [usize; 2], content: Term) -> Term {
         if self.is_captured(from) {
             self.take_key(from);
         }
         let knowledge = &self.attacker_state.knowledge;
         let credentials = knowledge.terms().iter().filter_map(|term| Credential::of(term, from));
-        let best = credentials.max_by_key(|known| (knowledge.can_derive(&Term::PrivateKey(known.key())), known.expiry));
+        let best = credentials.max_by_key(|credential| (knowledge.can_derive(&Term::PrivateKey(credential.key())), credential.expiry));
         let key = best.as_ref().map_or(Key::Identity { lane: from, generation: 0 }, Credential::key);
         let signature =
             Some(SignedMessage::signature(key, to, &content)).filter(|signature| knowledge.can_derive(signature));
@@ -258,7 +257,7 @@ impl Sim<'_> {
         SignedMessage { content, credential, signature: signature.unwrap_or(Term::Nothing) }.term()
     }
 
-    /// The attacker's only way onto the wire.
+    /// Transmits a packet for the attacker. All of its packets pass through here, which asserts that they are derivable.
     fn inject(&mut self, packet: Packet) {
         assert!(
             self.attacker_state.knowledge.can_derive(&packet.term),
@@ -308,8 +307,8 @@ impl Sim<'_> {
     }
 
     fn matches_link(&self, [first, second]: &[String; 2], [from, to]: [usize; 2]) -> bool {
-        let is = |name: &String, lane: usize| name == ALL || *name == self.recording.lanes[lane];
-        is(first, from) && is(second, to) || is(first, to) && is(second, from)
+        let matches_name = |name: &String, lane: usize| name == ALL || *name == self.recording.lanes[lane];
+        matches_name(first, from) && matches_name(second, to) || matches_name(first, to) && matches_name(second, from)
     }
 
     fn is_captured(&self, lane: usize) -> bool {

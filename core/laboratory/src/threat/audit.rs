@@ -1,16 +1,15 @@
 //! A control node's log of the commands that took effect.
 //!
-//! In a hash chain each entry is stored with the hash of itself and the hash before. Hashes need no key, so an attacker
-//! computes them anew; the edit shows only because the auditor keeps the latest hash elsewhere.
+//! In a hash chain, each entry is stored with the hash of the entry and the previous hash. Hashes need no key, so an attacker can recompute them; an edit is detected only because the auditor keeps the latest hash elsewhere.
 
 use super::term::Term;
 
 pub(super) struct AuditLog {
-    /// On the node's disk: the entries, each with its hash where the log is a chain.
+    /// The entries on the node's disk, each with its hash if the log is a hash chain.
     stored: Vec<(Term, Option<Term>)>,
-    /// With the auditor: the latest hash. None without a chain.
+    /// The latest hash, which the auditor keeps, or `None` if the log is not a hash chain.
     head: Option<Term>,
-    /// The number of entries that were ever written, which only the judge of the run knows.
+    /// The number of entries ever written, which only the simulation's property checker knows.
     written: usize,
 }
 
@@ -25,7 +24,7 @@ impl AuditLog {
         self.written += 1;
     }
 
-    /// Removes an entry, counted from 1, and makes the stored hashes fit again. False if there is no such entry.
+    /// Removes the one-based `entry` and recomputes the stored hashes. Returns false if there is no such entry.
     pub fn erase(&mut self, entry: usize) -> bool {
         if !(1..=self.stored.len()).contains(&entry) {
             return false;
@@ -39,7 +38,7 @@ impl AuditLog {
         true
     }
 
-    /// The auditor's check: every stored hash is right, and the last is the one that the auditor has.
+    /// Returns whether the log passes the audit: every stored hash is correct, and the last equals the auditor's.
     pub fn verify(&self) -> bool {
         let last = self.stored.iter().try_fold(Term::Nothing, |previous, (entry, hash)| {
             Some(chain_hash(previous, entry)).filter(|computed| hash.as_ref().is_none_or(|hash| hash == computed))

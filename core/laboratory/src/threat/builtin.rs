@@ -6,7 +6,7 @@ macro_rules! builtin {
     };
 }
 
-/// The name of each, its file, and its title and summary in Chinese.
+/// The built-in attack scenarios. Each tuple holds the name, the file's contents, and the Chinese title and summary.
 pub const BUILTINS: &[(&str, &str, &str, &str)] = &[
     builtin!(
         "replayed-submit",

@@ -1,7 +1,7 @@
-//! Links between honest ends: handshakes, encrypted records, and the checks of a sender's identity.
+//! Channels between honest endpoints: handshakes, encrypted records and sender authentication. A lane is the index of a client or node.
 //!
 //! A handshake takes one round trip, as in TLS 1.3 (RFC 8446). `Hello` carries an ephemeral public key, and `Welcome`
-//! the session's key encrypted for it, so a long-term key opens no recorded session. Encryption alone does not say who
+//! the session's key encrypted for it, so a long-term key opens no recorded session. Encryption alone does not prove who
 //! is at the other end: certificates and tokens do.
 
 use super::Defence;
@@ -11,20 +11,20 @@ use super::term::{Key, Nonce, Term};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_diagram::{Severity, Text};
 
-/// A `Hello` that is unanswered for so many microseconds is repeated with the next message.
+/// The time in microseconds after which an unanswered `Hello` is repeated with the next message.
 const HELLO_RETRY: u64 = 150_000;
 
 #[derive(Default)]
 pub(super) struct Endpoint {
     pub sessions: Vec<Session>,
-    /// By peer.
+    /// The handshakes in progress, by peer.
     pending_handshakes: BTreeMap<usize, PendingHandshake>,
 }
 
 pub(super) struct Session {
     pub peer: usize,
     pub key: Term,
-    /// True once the peer is known to have the key.
+    /// Whether the peer is known to have the key.
     is_confirmed: bool,
     received: BTreeSet<u64>,
 }
@@ -33,11 +33,11 @@ pub(super) struct Session {
 struct PendingHandshake {
     key: Key,
     hello_sent: Option<u64>,
-    /// Messages, each with the time since when it waits.
+    /// The messages that wait for the handshake, each with the time at which it was queued.
     held: Vec<(u64, Body, Origin)>,
 }
 
-/// What the cluster's own handshakes cost.
+/// The overhead of the handshakes between honest participants.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct HandshakeCost {
     pub handshakes: u32,
@@ -45,9 +45,9 @@ pub(super) struct HandshakeCost {
     pub longest_wait: u64,
 }
 
-/// A letter, encrypted with its sender and a number.
-pub(super) fn encrypt_record(key: Term, from: usize, number: u64, letter: Term) -> Term {
-    Term::encrypted(key, Term::list([Term::Name(from), Term::Number(number), letter]))
+/// Encrypts `message` together with its sender and a record number.
+pub(super) fn encrypt_record(key: Term, from: usize, number: u64, message: Term) -> Term {
+    Term::encrypted(key, Term::list([Term::Name(from), Term::Number(number), message]))
 }
 
 impl Sim<'_> {
@@ -69,25 +69,25 @@ impl Sim<'_> {
     fn hold(&mut self, from: usize, to: usize, body: Body, origin: Origin) {
         let now = self.now;
         let key = Key::Ephemeral(self.events.next_number());
-        let opening = self.endpoints[from].pending_handshakes.entry(to).or_insert(PendingHandshake {
+        let handshake = self.endpoints[from].pending_handshakes.entry(to).or_insert(PendingHandshake {
             key,
             hello_sent: None,
             held: Vec::new(),
         });
-        opening.held.push((now, body, origin));
-        if opening.hello_sent.is_none_or(|sent| now >= sent + HELLO_RETRY) {
-            opening.hello_sent = Some(now);
-            let key = opening.key;
+        handshake.held.push((now, body, origin));
+        if handshake.hello_sent.is_none_or(|sent| now >= sent + HELLO_RETRY) {
+            handshake.hello_sent = Some(now);
+            let key = handshake.key;
             self.leak(from, Term::PrivateKey(key));
             let term = self.envelope(from, to, Body::Hello.content_with([Term::PublicKey(key)]));
             self.transmit([from, to], Packet { from, to, term, label: Body::Hello.label(), origin: Origin::Honest });
         }
     }
 
-    /// A content with the proofs that the defences ask of its sender.
+    /// Wraps `content` with the credential and signature that the enabled defences require of its sender.
     fn envelope(&mut self, from: usize, to: usize, content: Term) -> Term {
         let has = |defence| self.threat.has_defence(defence);
-        let (shows, signs) = match Body::of(&content) {
+        let (attaches_credential, signs) = match Body::of(&content) {
             _ if from >= self.threat.clients.len() => (has(Defence::Certificates), has(Defence::Certificates)),
             Some(Body::Command(_)) => (has(Defence::Tokens), has(Defence::Signatures)),
             // A client's `Hello` is not encrypted, and must not show the token.
@@ -95,11 +95,10 @@ impl Sim<'_> {
         };
         let credential = self.credential(from);
         let signature = if signs { SignedMessage::signature(credential.key(), to, &content) } else { Term::Nothing };
-        SignedMessage { content, credential: if shows { credential.term() } else { Term::Nothing }, signature }.term()
+        SignedMessage { content, credential: if attaches_credential { credential.term() } else { Term::Nothing }, signature }.term()
     }
 
-    /// A client's token or a node's certificate at this moment. Both are renewed after two thirds of their lifetime; a
-    /// certificate only with rotation.
+    /// Returns a client's current token or a node's current certificate. Both are renewed after two thirds of their lifetime, but a certificate only if rotation is enabled.
     pub fn credential(&self, lane: usize) -> Credential {
         let is_client = lane < self.threat.clients.len();
         let lifetime = if is_client { self.threat.token_lifetime.0 } else { self.threat.certificate_lifetime.0 };
@@ -120,29 +119,29 @@ impl Sim<'_> {
     }
 
     pub fn refuse(&mut self, lane: usize, origin: Origin, refusal: Refusal) {
-        let is_news = match origin {
+        let should_report = match origin {
             Origin::AttackStep(attack_step) => self.on_attack_refused(attack_step, refusal),
             _ => self.refusals.insert((lane, refusal)) || matches!(refusal, Refusal::Role | Refusal::Quota),
         };
-        if is_news {
+        if should_report {
             let Text { en, zh } = refusal.text();
             self.mark(lane, Severity::Fault, Text { en: format!("refuses: {en}"), zh: format!("拒绝：{zh}") });
         }
     }
 
     fn receive(&mut self, packet: &Packet) -> Result<(), Refusal> {
-        let letter = self.open(packet).and_then(|term| SignedMessage::of(&term).ok_or(Refusal::Unreadable))?;
-        let body = Body::of(&letter.content).ok_or(Refusal::Unreadable)?;
+        let message = self.open(packet).and_then(|term| SignedMessage::of(&term).ok_or(Refusal::Unreadable))?;
+        let body = Body::of(&message.content).ok_or(Refusal::Unreadable)?;
         if self.threat.has_defence(Defence::Encryption)
             && !body.is_handshake()
             && !matches!(packet.term, Term::Encrypted(..))
         {
             return Err(Refusal::NotEncrypted);
         }
-        self.authenticate(packet, &letter, body)?;
-        match (body, letter.content.items().get(1)) {
+        self.authenticate(packet, &message, body)?;
+        match (body, message.content.items().get(1)) {
             (Body::Hello, Some(key)) => self.on_hello(packet, key),
-            (Body::Welcome, Some(Term::Encrypted(lock, key))) => self.on_welcome(packet, lock, key),
+            (Body::Welcome, Some(Term::Encrypted(public_key, key))) => self.on_welcome(packet, public_key, key),
             _ => return self.on_body(packet, body),
         }
         Ok(())
@@ -153,9 +152,9 @@ impl Sim<'_> {
         let mut sessions = self.endpoints[packet.to].sessions.iter_mut();
         let session = sessions.find(|session| session.peer == packet.from && session.key == **key);
         match (session, &plaintext.items()[..]) {
-            (Some(session), &[&Term::Name(from), &Term::Number(number), letter]) if from == packet.from => {
+            (Some(session), &[&Term::Name(from), &Term::Number(number), message]) if from == packet.from => {
                 session.is_confirmed = true;
-                session.received.insert(number).then(|| letter.clone()).ok_or(Refusal::ReplayedRecord)
+                session.received.insert(number).then(|| message.clone()).ok_or(Refusal::ReplayedRecord)
             }
             _ => Err(Refusal::Unreadable),
         }
@@ -164,15 +163,15 @@ impl Sim<'_> {
     fn authenticate(
         &self,
         &Packet { from, to, .. }: &Packet,
-        letter: &SignedMessage,
+        message: &SignedMessage,
         body: &Body,
     ) -> Result<(), Refusal> {
         let valid = |missing, expired| {
-            let credential = Credential::of(&letter.credential, from).ok_or(missing)?;
+            let credential = Credential::of(&message.credential, from).ok_or(missing)?;
             if self.now < credential.expiry { Ok(credential) } else { Err(expired) }
         };
         let signed_by = |key| {
-            if letter.signature == SignedMessage::signature(key, to, &letter.content) {
+            if message.signature == SignedMessage::signature(key, to, &message.content) {
                 Ok(())
             } else {
                 Err(Refusal::NoSignature)
@@ -190,24 +189,24 @@ impl Sim<'_> {
         Ok(())
     }
 
-    /// The answer goes back the way that the `Hello` came.
-    fn on_hello(&mut self, &Packet { from: peer, to: lane, origin, .. }: &Packet, lock: &Term) {
+    /// Answers a `Hello` with a new session key. The reply goes to the actual sender, which may be the attacker.
+    fn on_hello(&mut self, &Packet { from: peer, to: lane, origin, .. }: &Packet, public_key: &Term) {
         let key = Term::Nonce(Nonce::Session { ends: [peer, lane], number: self.events.next_number() });
         self.leak(lane, key.clone());
-        let term = self.envelope(lane, peer, Body::Welcome.content_with([Term::encrypted(lock.clone(), key.clone())]));
+        let term = self.envelope(lane, peer, Body::Welcome.content_with([Term::encrypted(public_key.clone(), key.clone())]));
         self.endpoints[lane].sessions.push(Session { peer, key, is_confirmed: false, received: BTreeSet::new() });
-        let back = if matches!(origin, Origin::AttackStep(_)) { self.attacker_lane() } else { peer };
-        self.transmit([lane, back], Packet { from: lane, to: peer, term, label: Body::Welcome.label(), origin });
+        let reply_to = if matches!(origin, Origin::AttackStep(_)) { self.attacker_lane() } else { peer };
+        self.transmit([lane, reply_to], Packet { from: lane, to: peer, term, label: Body::Welcome.label(), origin });
     }
 
-    fn on_welcome(&mut self, &Packet { from: peer, to: lane, .. }: &Packet, lock: &Term, key: &Term) {
+    fn on_welcome(&mut self, &Packet { from: peer, to: lane, .. }: &Packet, public_key: &Term, key: &Term) {
         let endpoint = &mut self.endpoints[lane];
-        let Some(opening) =
-            endpoint.pending_handshakes.get_mut(&peer).filter(|opening| Term::PublicKey(opening.key) == *lock)
+        let Some(handshake) =
+            endpoint.pending_handshakes.get_mut(&peer).filter(|handshake| Term::PublicKey(handshake.key) == *public_key)
         else {
             return;
         };
-        let held = std::mem::take(&mut opening.held);
+        let held = std::mem::take(&mut handshake.held);
         endpoint.pending_handshakes.remove(&peer);
         endpoint.sessions.push(Session { peer, key: key.clone(), is_confirmed: true, received: BTreeSet::new() });
         self.handshake_cost.handshakes += 1;

@@ -1,4 +1,4 @@
-//! Validation of a scenario, and the bounds that keep a run short.
+//! Validation of an attack scenario, and the bounds that keep a run short. A lane is the index of a client or node.
 
 use super::script::ALL;
 use super::{Action, Attack, Threat};
@@ -12,15 +12,15 @@ const STEPS_MAX: usize = 32;
 const LIST_MAX: usize = 16;
 const NAME_CHARS_MAX: usize = 12;
 const MILLISECOND: Duration = Duration::from_millis(1);
-const PERIODS: RangeInclusive<Duration> = MILLISECOND..=Duration::from_secs(3600);
+/*>>DURATION_RANGE*/ const PERIODS: RangeInclusive<Duration> = MILLISECOND..=Duration::from_secs(3600);
 
 type Checked = Result<(), Problem>;
 
 impl Threat {
-    /// Whether the fields make sense together and are within their bounds.
+    /// Checks that the fields are consistent and within their bounds.
     ///
     /// # Errors
-    /// The path of the first field that does not, and what was expected.
+    /// Returns an error if a field is invalid, with the path of the first such field and what was expected.
     pub fn check(&self) -> Result<(), Problem> {
         check_range("until", self.until, MILLISECOND..=Duration::from_secs(3))?;
         check_range("latency", self.latency, MILLISECOND..=Duration::from_millis(25))?;
@@ -31,15 +31,15 @@ impl Threat {
         check_range("patience", self.patience, PERIODS)?;
         self.check_clients()?;
         check_range("script", self.script.len(), 0..=STEPS_MAX)?;
-        for (place, step) in self.script.iter().enumerate() {
-            check_range(&format!("script.{place}.at"), step.at, Duration::ZERO..=self.until)?;
-            let able = match step.does {
+        for (index, step) in self.script.iter().enumerate() {
+            check_range(&format!("script.{index}.at"), step.at, Duration::ZERO..=self.until)?;
+            let allowed_actors = match step.does {
                 Action::Crash => self.node_lanes(),
                 Action::Campaign => self.control_lanes(),
                 _ => self.client_lanes(),
             };
-            self.check_name(&format!("script.{place}.who"), &step.who, able)?;
-            self.check_action(&format!("script.{place}.does"), &step.does)?;
+            self.check_name(&format!("script.{index}.who"), &step.who, allowed_actors)?;
+            self.check_action(&format!("script.{index}.does"), &step.does)?;
         }
         self.check_attacker()
     }
@@ -47,12 +47,12 @@ impl Threat {
     fn check_clients(&self) -> Checked {
         check_range("clients", self.clients.len(), 0..=4)?;
         let names = self.names();
-        for (place, name) in names[self.client_lanes()].iter().enumerate() {
-            let path = format!("clients.{place}.name");
+        for (index, name) in names[self.client_lanes()].iter().enumerate() {
+            let path = format!("clients.{index}.name");
             let is_word =
                 (1..=NAME_CHARS_MAX).contains(&name.chars().count()) && name.chars().all(char::is_alphanumeric);
             require(&path, is_word, format!("expected 1 to {NAME_CHARS_MAX} letters or digits"))?;
-            let is_taken = names[place + 1..].contains(name) || [ALL, "attacker"].contains(&name.as_str());
+            let is_taken = names[index + 1..].contains(name) || [ALL, "attacker"].contains(&name.as_str());
             require(&path, !is_taken, format!("expected a name of its own, but `{name}` is taken"))?;
         }
         Ok(())
@@ -61,9 +61,9 @@ impl Threat {
     fn check_attacker(&self) -> Checked {
         let attacker = &self.attacker;
         check_range("attacker.links", attacker.links.len(), 0..=LIST_MAX)?;
-        for (place, link) in attacker.links.iter().enumerate() {
-            self.check_ends(&format!("attacker.links.{place}.between"), &link.between)?;
-            check_range(&format!("attacker.links.{place}.can"), link.can.len(), 1..=4)?;
+        for (index, link) in attacker.links.iter().enumerate() {
+            self.check_ends(&format!("attacker.links.{index}.between"), &link.between)?;
+            check_range(&format!("attacker.links.{index}.can"), link.can.len(), 1..=4)?;
         }
         for (key, names, lanes) in [
             ("neighbour_of", &attacker.neighbour_of, self.lanes()),
@@ -72,13 +72,13 @@ impl Threat {
             ("captured", &attacker.captured, self.node_lanes()),
         ] {
             check_range(&format!("attacker.{key}"), names.len(), 0..=LIST_MAX)?;
-            for (place, name) in names.iter().enumerate() {
-                self.check_name(&format!("attacker.{key}.{place}"), name, lanes.clone())?;
+            for (index, name) in names.iter().enumerate() {
+                self.check_name(&format!("attacker.{key}.{index}"), name, lanes.clone())?;
             }
         }
         let mut attempts = 0;
-        for (place, attempt) in attacker.script.iter().enumerate() {
-            let path = format!("attacker.script.{place}");
+        for (index, attempt) in attacker.script.iter().enumerate() {
+            let path = format!("attacker.script.{index}");
             check_range(&format!("{path}.at"), attempt.at, Duration::ZERO..=self.until)?;
             check_range(&format!("{path}.every"), attempt.every, PERIODS)?;
             check_range(&format!("{path}.times"), usize::from(attempt.times), 1..=STEPS_MAX)?;
@@ -92,16 +92,16 @@ impl Threat {
     fn check_attack(&self, path: &str, attack: &Attack) -> Checked {
         match attack {
             Attack::Replay(name) => self.check_name(&format!("{path}.replay"), name, self.lanes()),
-            Attack::Forge { of, command } => self.check_forgery(&format!("{path}.forge"), of, command),
-            Attack::Alter { of, command } => self.check_forgery(&format!("{path}.alter"), of, command),
+            Attack::Forge { of: victim, command } => self.check_forgery(&format!("{path}.forge"), victim, command),
+            Attack::Alter { of: victim, command } => self.check_forgery(&format!("{path}.alter"), victim, command),
             Attack::Heartbeat(name) => self.check_name(&format!("{path}.heartbeat"), name, self.worker_lanes()),
-            Attack::Drop { between, lasting } => {
+            Attack::Drop { between, lasting: duration } => {
                 self.check_ends(&format!("{path}.drop.between"), between)?;
-                check_range(&format!("{path}.drop.lasting"), *lasting, PERIODS)
+                check_range(&format!("{path}.drop.lasting"), *duration, PERIODS)
             }
             Attack::VoteTwice(name) => self.check_name(&format!("{path}.vote_twice"), name, self.control_lanes()),
-            Attack::Erase { of, entry } => {
-                self.check_name(&format!("{path}.erase.of"), of, self.control_lanes())?;
+            Attack::Erase { of: victim, entry } => {
+                self.check_name(&format!("{path}.erase.of"), victim, self.control_lanes())?;
                 check_range(&format!("{path}.erase.entry"), *entry, 1..=2 * STEPS_MAX as u32)
             }
         }
@@ -135,7 +135,7 @@ impl Threat {
             [] => "a name from `clients`".to_owned(),
             _ => format!("one of {}", names.join(", ")),
         };
-        require(path, names.iter().any(|known| known == name), format!("expected {expected}, not `{}`", short(name)))
+        require(path, names.iter().any(|candidate| candidate == name), format!("expected {expected}, not `{}`", short(name)))
     }
 
     fn lanes(&self) -> Range<usize> {

@@ -1,4 +1,4 @@
-//! Control nodes: Raft's host, the failure detector, and what a message means once it is believed.
+//! The control nodes of an attack scenario: the Raft host, the failure detector, and the handling of authenticated messages. A lane is the index of a client or node.
 //!
 //! A crashed node never returns, so nothing is written to a disk.
 
@@ -24,7 +24,7 @@ pub(super) struct Node {
     pub raft: Replica,
     pub scheduler: Scheduler,
     pub audit_log: AuditLog,
-    /// When each worker's last heartbeat came, or this node became the leader.
+    /// The time of each worker's last heartbeat, or of this node's election if that is later.
     last_heartbeats: BTreeMap<usize, u64>,
 }
 
@@ -46,7 +46,7 @@ impl Sim<'_> {
         self.call_handler(lanes.start, Origin::Honest, |raft, out| raft.on_request(Request::Campaign, out));
     }
 
-    /// Where clients and workers send: the running leader of the latest term, or n1 without one.
+    /// Returns the node that clients and workers send to: the running leader with the highest term, or n1 if there is none.
     pub fn leader(&self) -> usize {
         let leaders = self.threat.control_lanes().filter(|lane| self.is_leader(*lane));
         leaders.max_by_key(|lane| self.nodes[lane].raft.term()).unwrap_or(self.threat.control_lanes().start)
@@ -69,7 +69,7 @@ impl Sim<'_> {
                 return Err(Refusal::NotLeader);
             }
             Body::Command(command) => {
-                // Its fate is known when it is applied.
+                // The command is accepted or refused later, when it is applied.
                 self.propose(lane, LogEntry::Command { command: command.clone(), attack_step });
                 return Ok(());
             }
@@ -85,8 +85,8 @@ impl Sim<'_> {
             Body::Stop(task) if self.is_running(lane, *task) => self.stop_task(lane),
             Body::Raft(message) if self.check_commits_kept(lane, message) => {
                 let from = self.replica_id(from);
-                let answer = if origin == Origin::Idle { origin } else { Origin::Honest };
-                self.call_handler(lane, answer, |raft, out| raft.on_message(from, message.clone(), out));
+                let reply_origin = if origin == Origin::Idle { origin } else { Origin::Honest };
+                self.call_handler(lane, reply_origin, |raft, out| raft.on_message(from, message.clone(), out));
             }
             _ => {}
         }
@@ -98,30 +98,30 @@ impl Sim<'_> {
         for worker in self.threat.worker_lanes() {
             let node = &self.nodes[&lane];
             let is_silent =
-                node.last_heartbeats.get(&worker).is_some_and(|heard| self.now >= heard + SUSPICION_TIMEOUT);
+                node.last_heartbeats.get(&worker).is_some_and(|last_heartbeat| self.now >= last_heartbeat + SUSPICION_TIMEOUT);
             if self.is_leader(lane) && is_silent && !node.scheduler.suspected.contains(&worker) {
                 self.propose(lane, LogEntry::Suspect(worker));
             }
         }
     }
 
-    /// Calls a handler of a node's replica. `answer` is the origin of its acknowledgements.
+    /// Calls a handler of a node's replica. Any `AppendEntriesReply` that it sends is tagged with `reply_origin`.
     pub fn call_handler(
         &mut self,
         lane: usize,
-        answer: Origin,
+        reply_origin: Origin,
         handler: impl FnOnce(&mut Replica, &mut Outbox<Replica>),
     ) {
         let mut out = Outbox::without_notes();
-        let led = self.is_leader(lane);
+        let was_leader = self.is_leader(lane);
         handler(&mut self.node_mut(lane).raft, &mut out);
-        if !led && self.is_leader(lane) {
+        if !was_leader && self.is_leader(lane) {
             self.node_mut(lane).last_heartbeats = self.threat.worker_lanes().map(|worker| (worker, self.now)).gather();
             self.on_elected(lane);
-        } else if led && !self.is_leader(lane) {
+        } else if was_leader && !self.is_leader(lane) {
             self.mark(lane, Severity::Fault, text!("steps down", "退位"));
         }
-        self.perform(lane, answer, out);
+        self.perform(lane, reply_origin, out);
     }
 
     fn propose(&mut self, lane: usize, command: LogEntry) {
@@ -129,13 +129,13 @@ impl Sim<'_> {
         self.call_handler(lane, Origin::Honest, |raft, out| raft.on_request(Request::Propose(proposal), out));
     }
 
-    fn perform(&mut self, lane: usize, answer: Origin, out: Outbox<Replica>) {
+    fn perform(&mut self, lane: usize, reply_origin: Origin, out: Outbox<Replica>) {
         for effect in out.into_effects() {
             match effect {
                 Effect::Send { to, message } => {
                     let origin = match &message {
                         raft::Message::AppendEntries { entries, .. } if entries.is_empty() => Origin::Idle,
-                        raft::Message::AppendEntriesReply { .. } => answer,
+                        raft::Message::AppendEntriesReply { .. } => reply_origin,
                         _ => Origin::Honest,
                     };
                     self.send(lane, self.threat.clients.len() + to.index(), Body::Raft(message), origin);
@@ -147,13 +147,13 @@ impl Sim<'_> {
                 }
                 Effect::CancelTimer(timer) => self.events.cancel_timer(lane, timer),
                 Effect::Apply { first, entries } => {
-                    for (place, entry) in entries.iter().enumerate() {
+                    for (offset, entry) in entries.iter().enumerate() {
                         if let Some(command) = entry.command() {
-                            self.apply(lane, first.plus(place), command);
+                            self.apply(lane, first.plus(offset), command);
                         }
                     }
                 }
-                // There is no disk and no snapshot, and `step` reads roles from the replica.
+                // There is no disk and no snapshot, and `call_handler` reads roles from the replica.
                 Effect::Persist(_)
                 | Effect::Restore { .. }
                 | Effect::TakeSnapshot { .. }
@@ -164,18 +164,18 @@ impl Sim<'_> {
         }
     }
 
-    /// Every replica applies an order; the first to do so is a leader, and acts on it.
-    fn apply(&mut self, lane: usize, index: Index, order: &LogEntry) {
+    /// Applies a log entry at one replica. The first replica to apply it is a leader, and performs its side effects.
+    fn apply(&mut self, lane: usize, index: Index, entry: &LogEntry) {
         let threat = self.threat;
         let is_first = index > self.checker.applied;
         self.checker.applied = self.checker.applied.max(index);
         let scheduler = &mut self.node_mut(lane).scheduler;
-        match *order {
+        match *entry {
             LogEntry::Command { ref command, attack_step } => self.apply_command(lane, command, attack_step, is_first),
             LogEntry::Suspect(worker) => {
-                let is_news = !scheduler.suspected.contains(&worker);
+                let is_new = !scheduler.suspected.contains(&worker);
                 scheduler.suspect(worker);
-                if is_first && is_news {
+                if is_first && is_new {
                     let worker = self.name(worker);
                     self.mark(lane, Severity::Plain, text!("suspects {worker}", "怀疑 {worker} 已失效"));
                 }
@@ -200,7 +200,7 @@ impl Sim<'_> {
         match outcome {
             _ if !is_first => {}
             Err(refusal) => {
-                // A task that was refused by the rules is not owed a start.
+                // A refused task is not required to start.
                 self.checker.settled_commands.push(command.clone());
                 self.refuse(lane, attack_step.map_or(Origin::Honest, Origin::AttackStep), refusal);
             }

@@ -1,7 +1,6 @@
-//! The protocol's messages as terms, and the reasons for which a receiver refuses one.
+//! The protocol's messages as symbolic terms, and the reasons for which a receiver refuses one.
 //!
-//! A letter is the list of a content, a credential and a signature; the last two may be empty. A content is a [`Body`]
-//! followed by the keys and secrets that go with it.
+//! A [`SignedMessage`] is a list of its content, a credential and a signature; the last two may be empty. The content is a [`Body`] followed by any attached keys and secrets.
 
 use super::Action;
 use super::control::RaftMessage;
@@ -13,9 +12,9 @@ use switchyard_diagram::{Text, text};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Body {
-    /// Opens a handshake; an ephemeral public key goes with it.
+    /// Opens a handshake. An ephemeral public key is attached.
     Hello,
-    /// Ends it; the session's key goes with it, encrypted for the ephemeral key.
+    /// Completes a handshake. The session key is attached, encrypted for the ephemeral key.
     Welcome,
     Command(Command),
     Heartbeat,
@@ -40,8 +39,9 @@ pub(super) struct SignedMessage {
     pub signature: Term,
 }
 
-/// What the authority has signed: a certificate if the subject is a public key, a token if it is a nonce.
+/// A statement signed by the authority: a certificate if the subject is a public key, or a token if it is a nonce.
 pub(super) struct Credential {
+    /// The index of the client or node that owns the credential.
     pub lane: usize,
     pub subject: Term,
     pub expiry: u64,
@@ -64,7 +64,7 @@ pub(super) enum Refusal {
 }
 
 impl Body {
-    /// With the confidential inputs of the tasks that it speaks of.
+    /// Converts the body to a content term, attaching the confidential inputs of the tasks that it mentions.
     pub fn content(self) -> Term {
         let inputs: Vec<_> = match &self {
             Self::Command(command) | Self::Assign(_, command) => command.input().into_iter().collect(),
@@ -80,11 +80,11 @@ impl Body {
         self.content_with(inputs)
     }
 
-    pub fn content_with(self, enclosures: impl IntoIterator<Item = Term, IntoIter: DoubleEndedIterator>) -> Term {
-        Term::pair(Term::Payload(Rc::new(self)), Term::list(enclosures))
+    pub fn content_with(self, attachments: impl IntoIterator<Item = Term, IntoIter: DoubleEndedIterator>) -> Term {
+        Term::pair(Term::Payload(Rc::new(self)), Term::list(attachments))
     }
 
-    pub fn of(content: &Term) -> Option<&Self> {
+    /*>>from_content*/ pub fn of(content: &Term) -> Option<&Self> {
         if let Term::Payload(body) = content.items().first().copied()? { Some(body) } else { None }
     }
 
@@ -116,7 +116,7 @@ impl Command {
 }
 
 impl SignedMessage {
-    /// The signature covers the receiver, so that a letter is of no use on another link.
+    /// Signs `content` together with its receiver, so that the message cannot be reused on another link.
     pub fn signature(key: Key, to: usize, content: &Term) -> Term {
         Term::signed(key, Term::pair(Term::Name(to), content.clone()))
     }
@@ -125,7 +125,7 @@ impl SignedMessage {
         Term::list([self.content, self.credential, self.signature])
     }
 
-    pub fn of(term: &Term) -> Option<Self> {
+    /*>>from_term*/ pub fn of(term: &Term) -> Option<Self> {
         let [content, credential, signature] = term.items()[..] else { return None };
         Some(Self { content: content.clone(), credential: credential.clone(), signature: signature.clone() })
     }
@@ -136,14 +136,14 @@ impl Credential {
         Term::signed(Key::Authority, Term::list([Term::Name(self.lane), self.subject, Term::Number(self.expiry)]))
     }
 
-    /// None unless the authority has signed it for this lane.
-    pub fn of(term: &Term, lane: usize) -> Option<Self> {
+    /// Parses a credential. Returns `None` unless the authority has signed it for the owner `lane`.
+    /*>>from_term*/ pub fn of(term: &Term, lane: usize) -> Option<Self> {
         let Term::Signed(Key::Authority, content) = term else { return None };
         let [&Term::Name(named), subject, &Term::Number(expiry)] = content.items()[..] else { return None };
         (named == lane).then(|| Self { lane, subject: subject.clone(), expiry })
     }
 
-    /// The key that its owner signs with. Control nodes know the clients' keys beforehand.
+    /// Returns the owner's signing key. Control nodes know the clients' keys in advance.
     pub fn key(&self) -> Key {
         if let Term::PublicKey(key) = self.subject { key } else { Key::Identity { lane: self.lane, generation: 0 } }
     }

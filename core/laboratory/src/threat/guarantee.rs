@@ -1,4 +1,4 @@
-//! The checker of security and safety properties. It sees the whole run and takes no part in it.
+//! The checker of security and safety properties, which observes the whole run without taking part. A lane is the index of a client or node.
 
 use super::control::RaftMessage;
 use super::envelope::{Command, Refusal};
@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use switchyard_consensus::{Index, Protocol as _, Term, raft};
 use switchyard_diagram::{Severity, Text, ViolatedProperty, text};
 
-/// The gravest comes first, and makes the headline.
+/// A checked property. The variants are ordered from most to least severe, and the most severe violation becomes the verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Guarantee {
     ElectionSafety,
@@ -48,7 +48,7 @@ impl Guarantee {
         }
     }
 
-    /// As a clause.
+    /// Returns the property as a clause for use within a sentence.
     pub fn claim(self) -> Text {
         match self {
             Self::ElectionSafety => text!("a term has one leader", "每个任期只有一个领导者"),
@@ -66,7 +66,7 @@ impl Guarantee {
 }
 
 impl Sim<'_> {
-    /// Raft's assumptions do not hold beyond a second leader, so the run ends there.
+    /// Checks election safety for a new leader. A second leader in one term ends the run, since Raft's assumptions no longer hold.
     pub fn on_elected(&mut self, lane: usize) {
         let term = self.nodes[&lane].raft.term();
         let Some(other) = self.checker.leaders.insert(term, lane).filter(|other| *other != lane) else {
@@ -85,15 +85,15 @@ impl Sim<'_> {
         self.end = self.now;
     }
 
-    /// False, and the run ends, if a leader tells a node to replace an entry that it knows to be committed.
+    /// Returns false, and ends the run, if `message` would make the node replace an entry that it knows to be committed.
     pub fn check_commits_kept(&mut self, lane: usize, message: &RaftMessage) -> bool {
         let raft::Message::AppendEntries { term, prev_log_index, prev_log_term, entries, .. } = message else {
             return true;
         };
         let raft = &self.nodes[&lane].raft;
         let terms = [*prev_log_term].into_iter().chain(entries.iter().map(|entry| entry.term));
-        let mut sent = terms.enumerate().map(|(place, term)| (prev_log_index.plus(place), term));
-        let differs = |index, term| index <= raft.commit_index() && raft.term_at(index).is_some_and(|own| own != term);
+        let mut sent = terms.enumerate().map(|(offset, term)| (prev_log_index.plus(offset), term));
+        let differs = |index, term| index <= raft.commit_index() && raft.term_at(index).is_some_and(|local_term| local_term != term);
         if *term < raft.term() || !sent.any(|(index, term)| differs(index, term)) {
             return true;
         }
@@ -175,7 +175,7 @@ impl Sim<'_> {
         self.record_violation(Guarantee::Availability, command.client, text!("still waits", "仍在等待"), sentence);
     }
 
-    /// A leader believes a heartbeat. A whole timeout after the crash none of the worker's own is on its way.
+    /// Checks a heartbeat that a leader has accepted. A full timeout after the worker's crash, no genuine heartbeat can still be in flight.
     pub fn on_heartbeat(&mut self, lane: usize, worker: usize) {
         let is_long_dead = self.crash_times.get(&worker).is_some_and(|crash| self.now > crash + SUSPICION_TIMEOUT);
         if is_long_dead && !self.checker.violations.contains_key(&Guarantee::Detection) {
@@ -216,10 +216,10 @@ impl Sim<'_> {
         }
     }
 
-    fn record_violation(&mut self, promise: Guarantee, lane: usize, mark: Text, text: Text) {
+    fn record_violation(&mut self, guarantee: Guarantee, lane: usize, mark: Text, text: Text) {
         self.mark(lane, Severity::Bad, mark);
-        self.checker.violations.entry(promise).or_insert(ViolatedProperty {
-            promise: promise.key(),
+        self.checker.violations.entry(guarantee).or_insert(ViolatedProperty {
+            promise: guarantee.key(),
             at: self.now as i64,
             text,
         });

@@ -1,4 +1,4 @@
-//! The facts under the picture: what the attacker knows and has done, and the race of the switches.
+//! The summary of an attack scenario's run: what the attacker knows and has done, and the effect of toggling each defence.
 
 use super::attacker::AttackOutcome;
 use super::channel::HandshakeCost;
@@ -9,27 +9,27 @@ use switchyard_base::clock::Duration;
 use switchyard_diagram::{Recording, Text, text};
 use switchyard_scenario::is_default;
 
-/// Runs the scenario, and again with each switch the other way under the same seed.
+/// Runs the scenario, and runs it again with each defence toggled, using the same seed.
 pub(super) fn compare_defences(threat: &Threat, seed: u64) -> Recording {
     let sim = Sim::run(threat, seed);
     let mut facts = vec![sim.knowledge_text()];
     facts.extend(sim.attack_facts());
-    facts.extend(sim.checker.violations.values().skip(1).map(|broken| broken.text.clone()));
+    facts.extend(sim.checker.violations.values().skip(1).map(|violation| violation.text.clone()));
     let mut cost = sim.handshake_cost;
-    let mut idle = Vec::new();
+    let mut without_effect = Vec::new();
     for defence in Defence::ALL {
-        let switched = threat.with_toggled(defence);
-        let other = Sim::run(&switched, seed);
-        if defence == Defence::Encryption && switched.has_defence(defence) {
+        let toggled = threat.with_toggled(defence);
+        let other = Sim::run(&toggled, seed);
+        if defence == Defence::Encryption && toggled.has_defence(defence) {
             cost = other.handshake_cost;
         }
         match sim.difference(&other, defence) {
             Some(fact) => facts.push(fact),
-            None => idle.push(defence.title()),
+            None => without_effect.push(defence.title()),
         }
     }
-    if !idle.is_empty() {
-        let Text { en, zh } = join_texts(idle, [", ", "、"]);
+    if !without_effect.is_empty() {
+        let Text { en, zh } = join_texts(without_effect, [", ", "、"]);
         facts.push(text!(
             "Switched alone, these leave the outcome as it is: {en}.",
             "单独切换下列开关不会改变结果：{zh}。"
@@ -75,24 +75,24 @@ impl Sim<'_> {
             "Of the cluster's messages it reads {read} and drops {dropped}.",
             "集群的消息中，它读取了 {read} 条，拦下了 {dropped} 条。"
         );
-        let deeds = self.attacker_state.attack_steps.iter().map(|attack_step| {
+        let actions = self.attacker_state.attack_steps.iter().map(|attack_step| {
             join_texts([attack_step.description.clone(), outcome_text(attack_step.outcome)], [": ", "："])
         });
-        let deeds = tally(deeds).into_iter().map(|Text { en, zh }| text!("It {en}.", "它{zh}。"));
+        let actions = tally(actions).into_iter().map(|Text { en, zh }| text!("It {en}.", "它{zh}。"));
         let audits = self.checker.failed_audits.iter().map(|lane| self.name(*lane)).map(|node| {
             text!("The log of {node} does not lead to the auditor's hash.", "{node} 的日志与审计方保存的哈希值不符。")
         });
-        (!is_default(&self.threat.attacker)).then_some(traffic).into_iter().chain(deeds).chain(audits).collect()
+        (!is_default(&self.threat.attacker)).then_some(traffic).into_iter().chain(actions).chain(audits).collect()
     }
 
-    /// The properties that only one of two runs keeps; none if they agree.
+    /// Describes the properties that hold in only one of the two runs, or returns `None` if the runs agree.
     fn difference(&self, other: &Sim<'_>, defence: Defence) -> Option<Text> {
-        let here = &self.checker.violations;
-        let there = &other.checker.violations;
-        let kept = here.keys().filter(|promise| !there.contains_key(promise)).map(|promise| promise.claim());
-        let lost = there.keys().filter(|promise| !here.contains_key(promise)).map(|promise| promise.claim());
+        let original_violations = &self.checker.violations;
+        let toggled_violations = &other.checker.violations;
+        let gained = original_violations.keys().filter(|guarantee| !toggled_violations.contains_key(guarantee)).map(|guarantee| guarantee.claim());
+        let lost = toggled_violations.keys().filter(|guarantee| !original_violations.contains_key(guarantee)).map(|guarantee| guarantee.claim());
         let lost = lost.map(|Text { en, zh }| text!("it no longer holds that {en}", "“{zh}”不再成立"));
-        let changes: Vec<_> = kept.chain(lost).collect();
+        let changes: Vec<_> = gained.chain(lost).collect();
         if changes.is_empty() {
             return None;
         }
@@ -130,11 +130,11 @@ fn encryption_cost(HandshakeCost { handshakes, held_messages, longest_wait }: Ha
     )
 }
 
-/// Each text once, with how often it occurs where that is more than once.
+/// Removes duplicate texts, appending a count to each text that occurs more than once.
 fn tally(texts: impl Iterator<Item = Text>) -> Vec<Text> {
     let mut counted: Vec<(Text, u32)> = Vec::new();
     for text in texts {
-        match counted.iter_mut().find(|(known, _)| *known == text) {
+        match counted.iter_mut().find(|(existing, _)| *existing == text) {
             Some((_, count)) => *count += 1,
             None => counted.push((text, 1)),
         }
@@ -146,7 +146,7 @@ fn tally(texts: impl Iterator<Item = Text>) -> Vec<Text> {
     counted.into_iter().map(with_count).collect()
 }
 
-fn join_texts(texts: impl IntoIterator<Item = Text>, [in_english, in_chinese]: [&str; 2]) -> Text {
+fn join_texts(texts: impl IntoIterator<Item = Text>, [english_separator, chinese_separator]: [&str; 2]) -> Text {
     let (en, zh): (Vec<_>, Vec<_>) = texts.into_iter().map(|text| (text.en, text.zh)).unzip();
-    Text { en: en.join(in_english), zh: zh.join(in_chinese) }
+    Text { en: en.join(english_separator), zh: zh.join(chinese_separator) }
 }

@@ -4,10 +4,10 @@ use super::envelope::{Command, Refusal};
 use super::{Action, Defence, Policy, Role, Threat};
 use std::collections::BTreeSet;
 
-/// What Raft's log holds.
+/// The payload of a Raft log entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum LogEntry {
-    /// `attack_step` is for the report alone: the attacker's deed that brought the command.
+    /// A client command. `attack_step` is the index of the attack that injected it, if any, and is used only for the report.
     Command {
         command: Command,
         attack_step: Option<usize>,
@@ -19,7 +19,7 @@ pub(super) enum LogEntry {
 
 #[derive(Default)]
 pub(super) struct Scheduler {
-    /// Task 1 comes first.
+    /// The submitted tasks. Task number 1 is at index 0.
     tasks: Vec<(Command, State)>,
     pub suspected: BTreeSet<usize>,
     drained: BTreeSet<usize>,
@@ -70,7 +70,7 @@ impl Scheduler {
         None
     }
 
-    /// Returns the worker that had the task.
+    /// Marks `task` as finished. Returns the worker that was running it, if any.
     pub fn end_task(&mut self, task: u32) -> Option<usize> {
         let (_, state) = self.tasks.get_mut((task as usize).checked_sub(1)?)?;
         if let State::RunningOn(worker) = std::mem::replace(state, State::Finished) { Some(worker) } else { None }
@@ -83,17 +83,17 @@ impl Scheduler {
         }
     }
 
-    /// Gives a waiting task to a free worker, and returns the worker, the task's number and its command.
-    pub fn place(&mut self, threat: &Threat) -> Option<(usize, u32, Command)> {
+    /// Assigns a waiting task to a free worker, and returns the worker, the task's number and its command.
+    /*>>assign_next_task*/ pub fn place(&mut self, threat: &Threat) -> Option<(usize, u32, Command)> {
         let is_free = |worker| self.tasks.iter().all(|(_, state)| *state != State::RunningOn(worker));
         let worker = threat.worker_lanes().find(|worker| self.is_in_service(*worker) && is_free(*worker))?;
         let mut waiting = self.tasks.iter_mut().enumerate().filter(|(_, (_, state))| *state == State::Waiting);
-        let (place, (command, state)) = match self.policy {
+        let (index, (command, state)) = match self.policy {
             Policy::Fifo => waiting.next(),
             Policy::Lifo => waiting.next_back(),
         }?;
         *state = State::RunningOn(worker);
-        Some((worker, place as u32 + 1, command.clone()))
+        Some((worker, index as u32 + 1, command.clone()))
     }
 
     pub fn is_in_service(&self, worker: usize) -> bool {

@@ -5,18 +5,18 @@ use serde::{Deserialize, Serialize};
 use switchyard_base::clock::Duration;
 use switchyard_scenario::is_default;
 
-/// Stands for every client and node at one end of a link.
+/// The wildcard that matches every client and node at one end of a link.
 pub(super) const ALL: &str = "all";
 
-/// Something that a client or a node does.
+/// A scripted action of a client or a node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Step {
-    /// When.
+    /// The time of the action.
     pub at: Duration,
-    /// The client or node.
+    /// The name of the client or node that acts.
     pub who: String,
-    /// What.
+    /// The action.
     pub does: Action,
 }
 
@@ -26,70 +26,70 @@ pub struct Step {
 pub enum Action {
     /// Submits a task. Tasks are numbered from 1 as they are accepted.
     Submit {
-        /// How long it runs.
+        /// The task's running time.
         work: Duration,
-        /// Whether it has an input that the attacker must not learn.
+        /// Whether the task has an input that the attacker must not learn.
         #[serde(default, skip_serializing_if = "is_default")]
         secret: bool,
     },
     /// Cancels the task of this number.
     Cancel(u32),
-    /// Lets this worker take no further task.
+    /// Stops assigning tasks to this worker.
     Drain(String),
     /// Changes the order in which waiting tasks start.
     Policy(Policy),
-    /// A node stops for good.
+    /// A node stops permanently.
     Crash,
     /// A control node's election timer is due.
     Campaign,
 }
 
-/// Which waiting task starts next.
+/// The order in which waiting tasks start.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Policy {
-    /// The oldest.
+    /// The oldest task starts first.
     #[default]
     Fifo,
-    /// The newest.
+    /// The newest task starts first.
     Lifo,
 }
 
-/// What the attacker can do, knows at the start, and tries.
+/// The attacker's capabilities, initial knowledge and scripted attacks.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Attacker {
-    /// Its powers on links.
+    /// The attacker's capabilities on specific links.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub links: Vec<Link>,
-    /// Clients and nodes whose network it shares: it reads all their links.
+    /// The clients and nodes that share a network with the attacker, which can read all their links.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub neighbour_of: Vec<String>,
-    /// Clients whose first token it has.
+    /// The clients whose first token the attacker has.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub stolen_tokens: Vec<String>,
-    /// Clients and nodes whose first private key it has; of a node, with the certificate.
+    /// The clients and nodes whose first private key the attacker has. A node's key comes with its certificate.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub stolen_keys: Vec<String>,
-    /// Nodes that it is inside: it has all their keys, later ones too, and every power on their links.
+    /// The compromised nodes. The attacker has all their keys, including later ones, and every capability on their links.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub captured: Vec<String>,
-    /// What it tries.
+    /// The scripted attacks.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub script: Vec<Attempt>,
 }
 
-/// Powers on a link, in both directions.
+/// The attacker's capabilities on a link, in both directions.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Link {
-    /// Its ends; each is a name or `all`.
+    /// The link's endpoints, each a name or `all`.
     pub between: [String; 2],
-    /// The powers.
+    /// The capabilities.
     pub can: Vec<Power>,
 }
 
-/// What can be done on a link.
+/// A capability of the attacker on a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Power {
@@ -97,21 +97,21 @@ pub enum Power {
     Read,
     /// Keep a message from arriving.
     Drop,
-    /// Send a message that was read once more.
+    /// Resend a message that was read earlier.
     Replay,
     /// Send a derived term under the name of either end.
     Forge,
 }
 
-/// An attack at a time.
+/// A scheduled attack.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Attempt {
-    /// When.
+    /// The time of the first attempt.
     pub at: Duration,
-    /// What.
+    /// The attack.
     pub tries: Attack,
-    /// How often. Default 1.
+    /// The number of attempts. Default 1.
     #[serde(default = "once", skip_serializing_if = "is::<1>")]
     pub times: u8,
     /// The time between repetitions. Default 100 ms.
@@ -119,11 +119,11 @@ pub struct Attempt {
     pub every: Duration,
 }
 
-/// What the attacker tries.
+/// An action of the attacker.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Attack {
-    /// Sends again the last message that it read from this client or node, handshakes aside.
+    /// Resends the last message, other than a handshake, that the attacker read from this client or node.
     Replay(String),
     /// Sends a command under a client's name.
     Forge {
@@ -132,23 +132,23 @@ pub enum Attack {
         /// The command.
         command: Action,
     },
-    /// Drops a client's next command, if it can read it, and sends another under the same sequence number.
+    /// Drops a client's next command, if the attacker can read it, and sends another under the same sequence number.
     Alter {
         /// The client.
         of: String,
-        /// The other command.
+        /// The replacement command.
         command: Action,
     },
     /// Sends a heartbeat under this worker's name.
     Heartbeat(String),
     /// Drops the messages of a link.
     Drop {
-        /// Its ends; each is a name or `all`.
+        /// The link's endpoints, each a name or `all`.
         between: [String; 2],
-        /// For how long.
+        /// The time for which messages are dropped.
         lasting: Duration,
     },
-    /// From here on answers, in this control node's place, every request for a vote with yes.
+    /// Impersonates this control node from now on, granting every vote request sent to it.
     VoteTwice(String),
     /// Removes an entry from the audit log of a captured control node, and computes the hashes anew.
     Erase {
@@ -164,7 +164,7 @@ impl Action {
         !matches!(self, Self::Crash | Self::Campaign)
     }
 
-    /// As the label of a message.
+    /// Returns the label of this action's message in a diagram.
     pub(super) fn label(&self) -> String {
         match self {
             Self::Submit { .. } => "Submit".to_owned(),

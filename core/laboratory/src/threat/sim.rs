@@ -1,4 +1,4 @@
-//! The event loop, the wire, and the clients and workers.
+//! The event loop, network, clients and workers of an attack scenario. A lane is the index of a client, a node or the attacker.
 
 use super::attacker::AttackerState;
 use super::channel::{Endpoint, HandshakeCost};
@@ -14,32 +14,32 @@ use switchyard_base::rng::Rng;
 use switchyard_consensus::{Protocol as _, Request, raft};
 use switchyard_diagram::{Mark, Message, Recording, Scale, Severity, Span, Text, text};
 
-/// The period of the workers' heartbeats and of the detector's look at them, in microseconds.
+/// The interval of the workers' heartbeats and of the failure detector's checks, in microseconds.
 const HEARTBEAT_INTERVAL: u64 = 100_000;
 /// The silence after which a worker is suspected.
 pub(super) const SUSPICION_TIMEOUT: u64 = 300_000;
-/// A run ends early after so many events, and says so.
+/// The number of events after which a run is cut short, which its report mentions.
 const EVENTS_MAX: u64 = 10_000;
 
 pub(super) struct Sim<'a> {
     pub threat: &'a Threat,
     seed: u64,
-    /// In microseconds, as all times here.
+    /// The current time. All times in this simulation are in microseconds.
     pub now: u64,
     pub end: u64,
     pub is_cut_short: bool,
     pub events: EventQueue<Event, raft::Timer>,
-    /// When each node that is down crashed.
+    /// The crash time of each node that is down.
     pub crash_times: BTreeMap<usize, u64>,
-    /// By lane.
+    /// The session state of each client and node, by lane.
     pub endpoints: Vec<Endpoint>,
     pub nodes: BTreeMap<usize, Node>,
-    /// The task of each busy worker, and its place among the spans.
+    /// The task of each busy worker, with the index of its span in the recording.
     running: BTreeMap<usize, (u32, usize)>,
     pub attacker_state: AttackerState,
     pub checker: Checker,
     pub handshake_cost: HandshakeCost,
-    /// Each receiver's reasons so far: only the first refusal of the cluster's own messages is marked.
+    /// The refusal reasons that each receiver has used, so that repeated refusals of honest messages are marked only once.
     pub refusals: BTreeSet<(usize, Refusal)>,
     pub recording: Recording,
 }
@@ -55,10 +55,10 @@ pub(super) enum Event {
     StartDue(Command),
 }
 
-/// A term on the wire. Only `from`, `to` and `term` decide what a receiver does.
+/// A symbolic message in flight. Only `from`, `to` and `term` affect what the receiver does.
 #[derive(Clone)]
 pub(super) struct Packet {
-    /// The sender that it names, rightly or not.
+    /// The claimed sender, which may be forged.
     pub from: usize,
     pub to: usize,
     pub term: Term,
@@ -70,8 +70,8 @@ pub(super) struct Packet {
 pub(super) enum Origin {
     Honest,
     /// A heartbeat or its answer, which is not drawn.
-    Idle,
-    /// The attacker's deed of this number.
+    /*>>Background*/ Idle,
+    /// The attack at this index in `AttackerState::attack_steps`.
     AttackStep(usize),
 }
 
@@ -122,8 +122,8 @@ impl<'a> Sim<'a> {
         let threat = self.threat;
         self.init_attacker();
         self.boot();
-        for (place, step) in threat.script.iter().enumerate() {
-            self.schedule_after(step.at.0, self.lane(&step.who), Event::Step(place));
+        for (index, step) in threat.script.iter().enumerate() {
+            self.schedule_after(step.at.0, self.lane(&step.who), Event::Step(index));
         }
         for lane in threat.control_lanes().chain(threat.worker_lanes()) {
             self.schedule_after(HEARTBEAT_INTERVAL, lane, Event::Tick);
@@ -132,11 +132,11 @@ impl<'a> Sim<'a> {
 
     fn on_event(&mut self, lane: usize, event: Event) {
         match event {
-            Event::Step(place) => self.on_step(lane, self.threat.script[place].does.clone()),
-            Event::Attempt(place) => self.on_attempt(place),
-            Event::Arrive(packet, drawn) => {
-                if let Some(place) = drawn {
-                    self.recording.messages[place].arrived = Some(self.now as i64);
+            Event::Step(index) => self.on_step(lane, self.threat.script[index].does.clone()),
+            Event::Attempt(index) => self.on_attempt(index),
+            Event::Arrive(packet, message_index) => {
+                if let Some(index) = message_index {
+                    self.recording.messages[index].arrived = Some(self.now as i64);
                 }
                 if lane == self.attacker_lane() { self.on_intercepted(&packet) } else { self.on_packet(&packet) }
             }
@@ -180,7 +180,7 @@ impl<'a> Sim<'a> {
         }
     }
 
-    /// A worker obeys the control node that it heard last: a new task ends the one before.
+    /// Starts `task` on `worker`, replacing any running task: a worker obeys the last control node that it heard from.
     pub fn on_assign(&mut self, worker: usize, task: u32, command: &Command) {
         let Action::Submit { work: Duration(work), .. } = command.action else { return };
         self.stop_task(worker);
@@ -188,11 +188,11 @@ impl<'a> Sim<'a> {
         self.schedule_after(work, worker, Event::Finish(task));
         let at = self.now as i64;
         let client = self.name(command.client);
-        let is_wanted =
+        let is_legitimate =
             self.checker.issued_commands.contains(command) && !self.checker.settled_commands.contains(command);
         let text = text!("t{task} of {client}", "{client} 的 t{task}");
-        let tone = if is_wanted { Severity::Good } else { Severity::Fault };
-        self.recording.spans.push(Span { lane: worker, from: at, to: at, text, tone });
+        let severity = if is_legitimate { Severity::Good } else { Severity::Fault };
+        self.recording.spans.push(Span { lane: worker, from: at, to: at, text, tone: severity });
         self.checker.settled_commands.push(command.clone());
     }
 
@@ -206,23 +206,23 @@ impl<'a> Sim<'a> {
         }
     }
 
-    /// Puts a packet on the wire between two lanes, where the attacker may read and take the cluster's own.
+    /// Sends a packet between two lanes. The attacker may read or intercept packets between honest participants.
     pub fn transmit(&mut self, [from, to]: [usize; 2], packet: Packet) {
-        let drawn = (packet.origin != Origin::Idle).then_some(self.recording.messages.len());
-        if drawn.is_some() {
+        let message_index = (packet.origin != Origin::Idle).then_some(self.recording.messages.len());
+        if message_index.is_some() {
             let sent = self.now as i64;
             let label = packet.label.clone();
             self.recording.messages.push(Message { from, to, sent, arrived: None, label });
         }
-        // A link's delay is drawn once: it keeps its order, and it is the same under every switch.
-        let least = self.threat.latency.0;
-        let delay = least + Rng::at(self.seed, [from as u64, to as u64]).below(least / 5 + 1);
-        let is_taken = ![from, to].contains(&self.attacker_lane()) && self.tap(&packet);
-        let to = if is_taken { self.attacker_lane() } else { to };
-        if let Some(place) = drawn {
-            self.recording.messages[place].to = to;
+        // Each link has a fixed random delay, so it preserves message order and does not depend on the enabled defences.
+        let min_delay = self.threat.latency.0;
+        let delay = min_delay + Rng::at(self.seed, [from as u64, to as u64]).below(min_delay / 5 + 1);
+        let is_intercepted = ![from, to].contains(&self.attacker_lane()) && self.tap(&packet);
+        let to = if is_intercepted { self.attacker_lane() } else { to };
+        if let Some(index) = message_index {
+            self.recording.messages[index].to = to;
         }
-        self.schedule_after(delay, to, Event::Arrive(packet, drawn));
+        self.schedule_after(delay, to, Event::Arrive(packet, message_index));
     }
 
     pub fn schedule_after(&mut self, delay: u64, lane: usize, event: Event) {
@@ -233,8 +233,8 @@ impl<'a> Sim<'a> {
         Rng::at(!self.seed, [lane as u64, self.now])
     }
 
-    pub fn mark(&mut self, lane: usize, tone: Severity, text: Text) {
-        self.recording.marks.push(Mark { lane, at: self.now as i64, text, tone });
+    pub fn mark(&mut self, lane: usize, severity: Severity, text: Text) {
+        self.recording.marks.push(Mark { lane, at: self.now as i64, text, tone: severity });
     }
 
     pub fn attacker_lane(&self) -> usize {
@@ -246,6 +246,6 @@ impl<'a> Sim<'a> {
     }
 
     pub fn lane(&self, name: &str) -> usize {
-        self.recording.lanes.iter().position(|known| known == name).expect("names are checked")
+        self.recording.lanes.iter().position(|candidate| candidate == name).expect("names are checked")
     }
 }

@@ -7,10 +7,10 @@ use std::rc::Rc;
 pub(super) enum Term {
     /// The end of a list, or a field that is left empty.
     Nothing,
-    /// The client or node of a lane.
+    /// The name of the client or node with this index (its lane).
     Name(usize),
     Number(u64),
-    /// Words of the protocol, which hold no secret.
+    /// A protocol message body, which contains no secret.
     Payload(Rc<Body>),
     PublicKey(Key),
     PrivateKey(Key),
@@ -32,7 +32,7 @@ pub(super) enum Key {
         lane: usize,
         generation: u64,
     },
-    /// Made for one handshake.
+    /// A key pair generated for one handshake.
     Ephemeral(u64),
 }
 
@@ -48,7 +48,7 @@ pub(super) enum Nonce {
         client: usize,
         serial: u64,
     },
-    /// The key of a session between two lanes.
+    /// The key of a session between two participants.
     Session {
         ends: [usize; 2],
         number: u64,
@@ -72,12 +72,12 @@ impl Term {
         Self::Hash(Rc::new(content))
     }
 
-    /// Pairs, nested to the right.
+    /// Builds a list as pairs that are nested to the right.
     pub fn list(items: impl IntoIterator<Item = Self, IntoIter: DoubleEndedIterator>) -> Self {
         items.into_iter().rfold(Self::Nothing, |rest, item| Self::pair(item, rest))
     }
 
-    /// The items of a list; none of any other term.
+    /// Returns the items of a list, or an empty vector for any other term.
     pub fn items(&self) -> Vec<&Self> {
         let mut items = Vec::new();
         let mut rest = self;
@@ -88,7 +88,7 @@ impl Term {
         items
     }
 
-    /// The key that opens what this one encrypts.
+    /// Returns the key that decrypts what this key encrypts.
     pub fn inverse(&self) -> Self {
         if let Self::PublicKey(key) = self { Self::PrivateKey(*key) } else { self.clone() }
     }

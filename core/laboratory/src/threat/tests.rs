@@ -23,6 +23,6 @@ fn parsed(text: &str) -> Threat {
     from_text(text).expect("it is read")
 }
 
-fn pick<T: Clone>(rng: &mut Rng, among: &[T]) -> T {
-    among[rng.below(among.len() as u64) as usize].clone()
+fn pick<T: Clone>(rng: &mut Rng, choices: &[T]) -> T {
+    choices[rng.below(choices.len() as u64) as usize].clone()
 }

@@ -1,15 +1,15 @@
-//! The form of answers. It is closed, as in Maelstrom: a field too many makes an answer malformed.
+//! Validates the nodes' replies. As in Maelstrom, the schemas are closed: an extra field makes a reply malformed.
 
 use serde_json::Value;
 use switchyard_base::hint::short;
 use switchyard_history::workload::{Failure, Workload};
 
-/// A field's name, what it must be, and the test for that.
+/// A field's name, a description of its expected type, and a predicate that checks the type.
 type Field = (&'static str, &'static str, fn(&Value) -> bool);
 
 pub(super) const RESERVED: [&str; 3] = ["type", "msg_id", "in_reply_to"];
 
-/// The only field of the answer to a request of this type.
+/// Returns the payload field, if any, of the reply to a request of this type.
 fn field(workload: Workload, request: &str) -> Option<Field> {
     let any = |name| -> Field { (name, "any value", |_| true) };
     Some(match (request, workload) {
@@ -20,21 +20,21 @@ fn field(workload: Workload, request: &str) -> Option<Field> {
         ("read", Workload::LinKv) => any("value"),
         ("read", _) => ("value", "an integer", Value::is_i64),
         ("send", _) => ("offset", "an integer", Value::is_i64),
-        ("poll", _) => ("msgs", "an object of lists of [offset, msg]", |it| is_object_of(it, is_log)),
-        ("list_committed_offsets", _) => ("offsets", "an object of integers", |it| is_object_of(it, Value::is_i64)),
-        ("txn", _) => ("txn", "a list of [f, key, value]", |it| is_list_of(it, 3, |step| step[0].is_string())),
+        ("poll", _) => ("msgs", "an object of lists of [offset, msg]", |value| is_object_of(value, is_log)),
+        ("list_committed_offsets", _) => ("offsets", "an object of integers", |value| is_object_of(value, Value::is_i64)),
+        ("txn", _) => ("txn", "a list of [f, key, value]", |value| is_list_of(value, 3, |step| step[0].is_string())),
         _ => return None,
     })
 }
 
-/// The value of the answer's field, or null if it has none.
+/// Validates a reply and returns the value of its payload field, or null if it has none.
 pub(super) fn read(workload: Workload, request: &str, mut body: Value) -> Result<Value, Failure> {
-    let malformed = |why: String| Err(Failure::Malformed(why));
+    let malformed = |reason: String| Err(Failure::Malformed(reason));
     if body["type"] == "error" {
         let Some(code) = body["code"].as_i64() else { return malformed("an error needs an integer as code".into()) };
         return Err(Failure::Error(code, switchyard_base::hint::cut(body["text"].as_str().unwrap_or_default(), 300)));
     }
-    if body["type"].as_str().and_then(|it| it.strip_suffix("_ok")) != Some(request) {
+    if body["type"].as_str().and_then(|reply_type| reply_type.strip_suffix("_ok")) != Some(request) {
         return malformed(format!("expected the type {request}_ok, but found {}", short(&body["type"].to_string())));
     }
     let field = field(workload, request);
@@ -43,11 +43,11 @@ pub(super) fn read(workload: Workload, request: &str, mut body: Value) -> Result
     if let Some(key) = extra.filter(|_| request != "init") {
         return malformed(format!("{request}_ok must not have the field {:?}", short(key)));
     }
-    let Some((name, expected, fits)) = field else { return Ok(Value::Null) };
+    let Some((name, expected, is_valid)) = field else { return Ok(Value::Null) };
     match body.get_mut(name) {
-        Some(value) if fits(value) => Ok(value.take()),
-        // Null passes for an empty list: it is how Go writes a slice to which nothing was appended.
-        Some(Value::Null) if fits(&Value::Array(Vec::new())) => Ok(Value::Array(Vec::new())),
+        Some(value) if is_valid(value) => Ok(value.take()),
+        // Accept null as an empty list, since Go serialises a nil slice that way.
+        Some(Value::Null) if is_valid(&Value::Array(Vec::new())) => Ok(Value::Array(Vec::new())),
         Some(value) => {
             malformed(format!("{name} of {request}_ok must be {expected}, not {}", short(&value.to_string())))
         }
@@ -55,20 +55,20 @@ pub(super) fn read(workload: Workload, request: &str, mut body: Value) -> Result
     }
 }
 
-/// A line of JSON in which integers beyond 64 bits have become strings. They would be parsed as floats, which many ids share.
+/// Quotes the integers beyond 64 bits in a line of JSON. Otherwise they would be parsed as floats, and distinct IDs could become equal.
 pub(super) fn quote_long_integers(line: &str) -> String {
     let mut quoted = String::new();
     let mut is_in_string = false;
     let mut is_escaped = false;
-    let ends_word = |letter: char| !letter.is_ascii_alphanumeric() && !"+-.".contains(letter);
+    let ends_word = |ch: char| !ch.is_ascii_alphanumeric() && !"+-.".contains(ch);
     for piece in line.split_inclusive(ends_word) {
         let (word, end) = piece.split_at(piece.trim_end_matches(ends_word).len());
         let is_integer = !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit() || byte == b'-');
         let is_long = !is_in_string && is_integer && word.parse::<i64>().is_err() && word.parse::<u64>().is_err();
         quoted.extend(if is_long { ["\"", word, "\"", end] } else { ["", word, "", end] });
-        let is_plain = is_escaped && word.is_empty();
-        is_in_string ^= end == "\"" && !is_plain;
-        is_escaped = end == "\\" && !is_plain;
+        let is_end_escaped = is_escaped && word.is_empty();
+        is_in_string ^= end == "\"" && !is_end_escaped;
+        is_escaped = end == "\\" && !is_end_escaped;
     }
     quoted
 }
@@ -77,13 +77,13 @@ fn is_log(value: &Value) -> bool {
     value.is_null() || is_list_of(value, 2, |entry| entry[0].is_i64())
 }
 
-fn is_list_of(value: &Value, length: usize, fits: fn(&[Value]) -> bool) -> bool {
-    let fits = |item: &Value| item.as_array().is_some_and(|item| item.len() == length && fits(item));
-    value.as_array().is_some_and(|items| items.iter().all(fits))
+fn is_list_of(value: &Value, length: usize, is_valid: fn(&[Value]) -> bool) -> bool {
+    let is_valid = |item: &Value| item.as_array().is_some_and(|item| item.len() == length && is_valid(item));
+    value.as_array().is_some_and(|items| items.iter().all(is_valid))
 }
 
-fn is_object_of(value: &Value, fits: fn(&Value) -> bool) -> bool {
-    value.as_object().is_some_and(|fields| fields.values().all(fits))
+fn is_object_of(value: &Value, is_valid: fn(&Value) -> bool) -> bool {
+    value.as_object().is_some_and(|fields| fields.values().all(is_valid))
 }
 
 #[cfg(test)]
@@ -102,7 +102,7 @@ mod tests {
 
     #[test]
     fn an_answer_has_exactly_its_fields() {
-        let malformed = |why: &str| Err(Failure::Malformed(why.to_owned()));
+        let malformed = |reason: &str| Err(Failure::Malformed(reason.to_owned()));
         for (request, body, expected) in [
             ("read", json!({"type": "read_ok", "msg_id": 1, "messages": [1]}), Ok(json!([1]))),
             ("read", json!({"type": "read_ok", "messages": null}), Ok(json!([]))),

@@ -1,7 +1,6 @@
-//! Why a value did not reach a node, from the messages that carried it.
+//! Explains why a broadcast value did not reach a node, by tracing the messages that carried it.
 //!
-//! Bodies between nodes are free, so a message is taken to carry a value when the value occurs anywhere in its body, outside the
-//! reserved fields, after it was broadcast. A counter that happens to equal the value is mistaken for it.
+//! Messages between nodes have no fixed schema, so a message counts as carrying a value if it was sent after the broadcast and the value occurs anywhere in its body, outside the reserved fields. A counter that happens to equal the value is mistaken for it.
 
 use super::journal::{Address, Delivery, SentMessage};
 use super::nemesis::Effect;
@@ -11,25 +10,25 @@ use std::collections::BTreeSet;
 use switchyard_base::clock::Time;
 use switchyard_history::workload::Missing;
 
-/// What became of a value on its way to a node.
+/// An explanation of how a broadcast value was lost.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct LostValue {
     pub missing: Missing,
-    /// The `id`s of the messages between servers that carried it to a node that lacked it.
+    /// The IDs of the messages between servers that carried the value to a node that lacked it.
     pub carriers: Vec<usize>,
-    /// When it was lost.
+    /// The time at which the value was lost.
     pub at: Time,
     pub sentence: String,
 }
 
 impl Run {
-    /// None where the journal shows no reason.
+    /// Explains the loss of a value, or returns `None` if the recorded messages show no cause.
     pub(super) fn trace_lost_value(&self, missing: &Missing) -> Option<LostValue> {
         let call = self.history.get(missing.invoked)?;
         let Missing { node: name, value, .. } = missing;
-        let place = |name: &str| self.test.nodes.iter().position(|known| known == name);
-        let origin = place(&call.node)?;
-        let node = place(name)?;
+        let node_index = |name: &str| self.test.nodes.iter().position(|candidate| candidate == name);
+        let origin = node_index(&call.node)?;
+        let node = node_index(name)?;
         let since = Time(call.time / 1_000);
         let messages = &self.journal.messages;
         let text = value.to_string();
@@ -56,23 +55,23 @@ impl Run {
             Some(learned) => {
                 let is_killed = |fault: usize| self.script.faults[fault].effect == Effect::Kill(node);
                 let (_, down) = self.outages.iter().find(|(fault, time)| is_killed(*fault) && time.start >= learned)?;
-                let got = format_seconds(learned);
+                let received = format_seconds(learned);
                 let killed = format_seconds(down.start);
-                (down.start, format!("{name} forgot {value}: it got it at {got}, and was killed at {killed}"))
+                (down.start, format!("{name} forgot {value}: it got it at {received}, and was killed at {killed}"))
             }
-            // The nodes talk, and spell their values in some other way.
+            // The nodes do communicate, so they must encode their values in some other way.
             None if carriers.is_empty() && later().any(|(_, sent)| sent.to == Address::Node(node)) => return None,
             None => {
-                let is_news = |sent: &&SentMessage| matches!(sent.to, Address::Node(to) if !informed.contains(&to));
-                let failed: Vec<_> = carriers.iter().map(|id| &messages[*id]).filter(is_news).collect();
+                let is_to_uninformed = |sent: &&SentMessage| matches!(sent.to, Address::Node(to) if !informed.contains(&to));
+                let failed: Vec<_> = carriers.iter().map(|id| &messages[*id]).filter(is_to_uninformed).collect();
                 let direct: Vec<_> = failed.iter().copied().filter(|sent| sent.to == Address::Node(node)).collect();
-                let (failed, whither) = match informed.len() {
+                let (failed, destination) = match informed.len() {
                     _ if !direct.is_empty() => (direct, "there".to_owned()),
                     1 => (failed, format!("beyond {}", call.node)),
                     count => (failed, format!("beyond the {count} nodes that had it")),
                 };
-                let why = deliveries(&failed, &whither).unwrap_or_else(|| "no message carried it there".to_owned());
-                (failed.last().map_or(since, |sent| sent.at), format!("{name} never learned {value}: {why}"))
+                let reason = deliveries(&failed, &destination).unwrap_or_else(|| "no message carried it there".to_owned());
+                (failed.last().map_or(since, |sent| sent.at), format!("{name} never learned {value}: {reason}"))
             }
         };
         Some(LostValue { missing: missing.clone(), carriers, at, sentence })
@@ -89,8 +88,8 @@ fn occurs(value: &Value, within: &Value) -> bool {
     }
 }
 
-/// Such as "both messages that carried it there were cut at 4.2 s".
-fn deliveries(failed: &[&SentMessage], whither: &str) -> Option<String> {
+/// Describes the `failed` deliveries, such as "both messages that carried it there were cut at 4.2 s".
+/*>>describe_failed_deliveries*/ fn deliveries(failed: &[&SentMessage], destination: &str) -> Option<String> {
     let first = format_seconds(failed.first()?.at);
     let last = format_seconds(failed.last()?.at);
     let (subject, verb) = match failed.len() {
@@ -98,14 +97,14 @@ fn deliveries(failed: &[&SentMessage], whither: &str) -> Option<String> {
         2 => ("both messages".to_owned(), "were"),
         count => (format!("all {count} messages"), "were"),
     };
-    let words = [
+    let labels = [
         (Delivery::Cut, "cut"),
         (Delivery::Lost, "lost"),
         (Delivery::Dropped, "sent to a node that was down"),
         (Delivery::Pending, "sent too late"),
     ];
-    let met = words.into_iter().filter(|(delivery, _)| failed.iter().any(|sent| sent.delivery == *delivery));
-    let delivery = met.map(|(_, words)| words).collect::<Vec<_>>().join(" or ");
+    let occurred = labels.into_iter().filter(|(delivery, _)| failed.iter().any(|sent| sent.delivery == *delivery));
+    let delivery = occurred.map(|(_, label)| label).collect::<Vec<_>>().join(" or ");
     let when = if first == last { format!("at {first}") } else { format!("between {first} and {last}") };
-    Some(format!("{subject} that carried it {whither} {verb} {delivery} {when}"))
+    Some(format!("{subject} that carried it {destination} {verb} {delivery} {when}"))
 }

@@ -4,16 +4,16 @@ use super::{Nemesis, Test, Thresholds};
 use switchyard_base::clock::Duration;
 use switchyard_history::workload::{Options, Workload};
 
-/// A challenge is passed when all its tests are valid.
+/// A Gossip Glomers challenge, which is passed when all its tests are valid.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Challenge {
-    /// Such as `3c`.
+    /// The challenge's name, such as `3c`.
     pub name: &'static str,
     tests: fn() -> Vec<Test>,
 }
 
-/// All of them, in their order.
+/// All challenges, in their published order.
 pub const CHALLENGES: [Challenge; 14] = [
     Challenge {
         name: "1",
@@ -43,16 +43,16 @@ pub const CHALLENGES: [Challenge; 14] = [
 ];
 
 impl Challenge {
-    /// The one of a name.
+    /// Looks up a challenge by name.
     ///
     /// # Errors
-    /// The names that there are.
+    /// Returns an error if `name` is unknown, with a list of the valid names.
     pub fn named(name: &str) -> Result<Self, String> {
         let found = CHALLENGES.into_iter().find(|challenge| challenge.name == name);
-        found.ok_or_else(|| format!("expected one of the challenges {}", CHALLENGES.map(|it| it.name).join(", ")))
+        found.ok_or_else(|| format!("expected one of the challenges {}", CHALLENGES.map(|challenge| challenge.name).join(", ")))
     }
 
-    /// 1 test, or 2.
+    /// Returns the challenge's one or two tests.
     pub fn tests(self) -> Vec<Test> {
         (self.tests)()
     }
@@ -79,7 +79,7 @@ fn isolation_test(model: &str, nodes: usize) -> Test {
     test
 }
 
-/// The thresholds hold without faults; under partitions the run only has to be valid.
+/// Returns two broadcast tests: one without faults, which must meet the thresholds, and one with partitions, which only has to be valid.
 fn efficiency_tests(messages_per_operation: u64, median_ms: u64, maximum_ms: u64) -> Vec<Test> {
     let test = Test { latency: Duration::from_millis(100), ..base_test(Workload::Broadcast, 25, 100) };
     let thresholds = Some(Thresholds { messages_per_operation, median_ms, maximum_ms });

@@ -1,7 +1,6 @@
-//! The clients: an operation becomes a request, and its answer or the lack of one becomes an entry of the history.
+//! The workbench's clients. Each operation becomes a request, and its reply or timeout becomes an entry in the history.
 //!
-//! A worker never retries. After an outcome that is unknown it goes on as a new process, since the old operation may still
-//! take effect.
+//! As in Jepsen, a worker issues one operation at a time and never retries. After an unknown outcome it continues as a new logical process, since the old operation may still take effect.
 
 use super::generator::{Call, Operation};
 use super::host::{Event, Host, LAST_RANK, Phase};
@@ -15,26 +14,25 @@ use switchyard_base::hint::cut;
 use switchyard_base::rng::Rng;
 use switchyard_history::workload::{Entry, Failure, Kind, Workload};
 
-/// The most processes that touch a key of `lin-kv`, unless its group has more workers. Each one that has left an operation open
-/// doubles the checker's work.
+/// The maximum number of processes that use one `lin-kv` key, unless the key's group has more workers. Each process that leaves an operation pending doubles the checker's work.
 const PROCESSES_MAX: usize = 20;
 
 pub(super) struct Worker {
     node: usize,
-    /// The number in its client's name.
+    /// The number in the name of the worker's current client, such as 3 for `c3`.
     client: usize,
-    /// That of its client's latest request.
+    /// The `msg_id` of the client's latest request.
     msg_id: u64,
     process: u64,
-    /// The type of the request whose answer it waits for.
+    /// The type of the request that is awaiting a reply.
     awaited: Option<&'static str>,
-    /// The index of the invocation of its open operation.
+    /// The history index of the pending operation's invocation.
     open: Option<usize>,
-    /// The operations that it has yet to do; those of the script have their time.
+    /// The queued operations. Scripted ones have their scheduled time.
     pub queue: VecDeque<(Option<Time>, Operation)>,
-    /// Of `kafka`: the next offset of each assigned key.
+    /// The next offset of each assigned key, in the `kafka` workload.
     pub next_offsets: BTreeMap<String, i64>,
-    /// Of `kafka`: the value of a poll whose commit is open.
+    /// The result of a poll whose offset commit is pending, in the `kafka` workload.
     pub uncommitted_poll: Option<Value>,
 }
 
@@ -45,7 +43,7 @@ pub(super) struct KeyGroup {
 }
 
 impl Worker {
-    /// The first `nodes` workers initialise the nodes, and have no process.
+    /// Creates the worker with index `worker`. The first `nodes` workers initialise the nodes and have no process.
     pub fn new(worker: usize, nodes: usize) -> Self {
         let process = worker.saturating_sub(nodes) as u64;
         let queue = VecDeque::new();
@@ -88,15 +86,15 @@ impl Host<'_> {
             let Some((at, operation)) = self.workers[worker].queue.pop_front() else { return };
             if let Some(at) = at {
                 let call = Call { at, worker: Some(worker - self.hosted_nodes.len()), operation: operation.clone() };
-                let place = self.run.script.calls.partition_point(|earlier| earlier.at <= at);
-                self.run.script.calls.insert(place, call);
-                self.run.invocations.insert(place, self.run.history.len());
+                let index = self.run.script.calls.partition_point(|earlier| earlier.at <= at);
+                self.run.script.calls.insert(index, call);
+                self.run.invocations.insert(index, self.run.history.len());
             }
             self.perform(worker, operation);
         }
     }
 
-    /// In an order that the seed draws: Maelstrom's rule for sets looks only at the read that is invoked last.
+    /// Starts the workers' final reads in a seeded random order, because Maelstrom's set checker considers only the read that is invoked last.
     pub fn start_final_reads(&mut self) {
         let operations: &[_] = match self.test.workload {
             Workload::Kafka => &[Operation::Crash, Operation::Rewind, Operation::Poll],
@@ -113,7 +111,7 @@ impl Host<'_> {
 
     fn perform(&mut self, worker: usize, operation: Operation) {
         let workload = self.test.workload;
-        let (f, value, fields) = match operation {
+        let (function, value, fields) = match operation {
             Operation::Echo(number) => {
                 let payload = format!("Please echo {number}");
                 ("echo", json!(payload), json!({"echo": payload}))
@@ -150,33 +148,33 @@ impl Host<'_> {
                 return self.complete(worker, Kind::Info, None, None);
             }
         };
-        self.invoke(worker, f, value);
-        self.send_request(worker, f, fields);
+        self.invoke(worker, function, value);
+        self.send_request(worker, function, fields);
     }
 
-    /// The key of a worker of `lin-kv`, and whether it is one of those that read.
+    /// Returns a `lin-kv` worker's key, and whether the worker is a reader.
     fn register_key(&mut self, worker: usize) -> (u64, bool) {
         let nodes = self.hosted_nodes.len();
         let process = self.workers[worker].process;
-        let place = worker - nodes;
-        let fresh = self.key_groups.iter().map(|group| group.key + 1).fold(0, u64::max);
-        let group = &mut self.key_groups[place / (2 * nodes)];
+        let index = worker - nodes;
+        let next_key = self.key_groups.iter().map(|group| group.key + 1).fold(0, u64::max);
+        let group = &mut self.key_groups[index / (2 * nodes)];
         if group.processes.insert(process) && group.processes.len() > PROCESSES_MAX.max(2 * nodes) {
-            *group = KeyGroup { key: fresh, processes: [process].into() };
+            *group = KeyGroup { key: next_key, processes: [process].into() };
         }
-        (group.key, place % (2 * nodes) < nodes)
+        (group.key, index % (2 * nodes) < nodes)
     }
 
-    pub fn invoke(&mut self, worker: usize, f: &'static str, value: Value) {
+    pub fn invoke(&mut self, worker: usize, function: &'static str, value: Value) {
         let time = self.nanoseconds();
         let worker = &mut self.workers[worker];
-        let mut entry = Entry::invoke(time, worker.process, &self.test.nodes[worker.node], f, value);
+        let mut entry = Entry::invoke(time, worker.process, &self.test.nodes[worker.node], function, value);
         entry.is_final = matches!(self.phase, Phase::Final(_));
         worker.open = Some(self.run.history.len());
         self.run.history.push(entry);
     }
 
-    /// `body` has the fields besides `type` and `msg_id`.
+    /// Sends a request to the worker's node and schedules its timeout. `type` and `msg_id` are added to `body`.
     pub fn send_request(&mut self, worker: usize, request: &'static str, mut body: Value) {
         let client_timeout =
             if worker < self.hosted_nodes.len() { self.test.init_timeout } else { self.test.client_timeout() };
@@ -190,7 +188,7 @@ impl Host<'_> {
         self.schedule(self.now + client_timeout, LAST_RANK, Event::Timeout(client, msg_id));
     }
 
-    /// An answer that nobody waits for any more is dropped.
+    /// Handles a node's reply to `client`. A reply that is no longer awaited is dropped.
     pub fn on_answer(&mut self, client: usize, body: Value, line: &str) -> Result<(), Abort> {
         if !body["in_reply_to"].is_u64() {
             self.run.note_symptom(Symptom::NoReplyId, |_| {
@@ -229,21 +227,21 @@ impl Host<'_> {
         let Some(open) = self.workers[worker].open else {
             return self.on_setup_answer(worker, request, outcome.err(), line);
         };
-        let Entry { f, value: asked, .. } = &self.run.history[open];
+        let Entry { f: function, value: argument, .. } = &self.run.history[open];
         let workload = self.test.workload;
-        let is_poll = *f == "poll";
-        match (outcome, *f) {
+        let is_poll = *function == "poll";
+        match (outcome, *function) {
             (Ok(answer), _) if workload == Workload::Kafka => {
-                self.on_kafka_answer(worker, request, asked.clone(), answer)
+                self.on_kafka_answer(worker, request, argument.clone(), answer)
             }
             (Ok(answer), "read") if workload == Workload::LinKv => {
-                self.complete(worker, Kind::Ok, Some(json!([asked[0], answer])), None);
+                self.complete(worker, Kind::Ok, Some(json!([argument[0], answer])), None);
             }
             (Ok(answer), "echo" | "generate" | "read" | "txn") => self.complete(worker, Kind::Ok, Some(answer), None),
             (Ok(_), _) => self.complete(worker, Kind::Ok, None, None),
-            (Err(failure), f) => {
+            (Err(failure), function) => {
                 let polled = self.workers[worker].uncommitted_poll.take();
-                self.complete(worker, kind_of(&failure, workload, f), polled, Some(failure));
+                self.complete(worker, kind_of(&failure, workload, function), polled, Some(failure));
             }
         }
         if is_poll && self.workers[worker].open.is_none() && self.poll_again_later(worker) {
@@ -253,7 +251,7 @@ impl Host<'_> {
         Ok(())
     }
 
-    /// Without a value the outcome repeats that of the invocation.
+    /// Records the outcome of the worker's pending operation. If `value` is `None`, the invocation's value is reused.
     pub fn complete(&mut self, worker: usize, kind: Kind, value: Option<Value>, error: Option<Failure>) {
         let call = &self.run.history[self.workers[worker].open.take().expect("only an open operation is completed")];
         let mut entry = call.completed(self.nanoseconds(), kind, value.unwrap_or_else(|| call.value.clone()));
@@ -264,28 +262,28 @@ impl Host<'_> {
         }
     }
 
-    fn replace_process(&mut self, place: usize) {
-        let worker = &mut self.workers[place];
+    fn replace_process(&mut self, index: usize) {
+        let worker = &mut self.workers[index];
         worker.process += self.test.concurrency as u64;
         let keeps_client = [Workload::UniqueIds, Workload::LinKv, Workload::TxnRwRegister, Workload::TxnListAppend];
         if !keeps_client.contains(&self.test.workload) {
             worker.client = self.worker_of_client.len();
             worker.msg_id = 0;
             worker.next_offsets.clear();
-            self.worker_of_client.push(place);
+            self.worker_of_client.push(index);
         }
     }
 }
 
-/// True for a failure that Maelstrom's client does not handle. Those of sets and counters handle none.
+/// Returns whether Maelstrom's client would leave `failure` unhandled. Its set and counter clients handle no failures.
 pub(super) fn is_exception(failure: &Failure, workload: Workload) -> bool {
     matches!(failure, Failure::Malformed(_))
         || matches!(workload, Workload::GSet | Workload::GCounter | Workload::PnCounter)
 }
 
-/// An operation that changes nothing has failed whatever the error.
-fn kind_of(failure: &Failure, workload: Workload, f: &str) -> Kind {
-    match f {
+/// Classifies a failure as definite (`Fail`) or indeterminate (`Info`). Any handled error of a read-only operation is definite.
+fn kind_of(failure: &Failure, workload: Workload, function: &str) -> Kind {
+    match function {
         _ if is_exception(failure, workload) => Kind::Info,
         "read" | "assign" => Kind::Fail,
         _ if failure.is_definite() => Kind::Fail,

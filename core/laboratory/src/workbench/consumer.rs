@@ -10,11 +10,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::Duration;
 use switchyard_history::workload::Kind;
 
-/// How long the final polls go on, and the time between 2 of a worker.
+/// The maximum duration of the final polls.
 const FINAL_POLL_DURATION: Duration = Duration::from_secs(10);
+/// The time between two final polls of one worker.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
-/// What all clients together know of each key.
+/// The highest offsets of each key, across all clients.
 #[derive(Default)]
 pub(super) struct KafkaOffsets(BTreeMap<String, Log>);
 
@@ -22,12 +23,12 @@ pub(super) struct KafkaOffsets(BTreeMap<String, Log>);
 struct Log {
     /// The highest offset that was acknowledged.
     sent: Option<i64>,
-    /// The highest that was polled.
+    /// The highest offset that was polled.
     polled: Option<i64>,
 }
 
 impl KafkaOffsets {
-    /// The keys of an `assign`.
+    /// Returns the keys for an `assign` operation: the `drawn` ones and, if `unpolled` is set, those with entries that nobody has polled.
     pub fn keys_to_assign(&self, drawn: &[u64], unpolled: bool) -> BTreeSet<String> {
         let behind = self.0.iter().filter(|(_, log)| unpolled && log.polled < log.sent).map(|(key, _)| key.clone());
         drawn.iter().map(u64::to_string).chain(behind).collect()
@@ -46,18 +47,18 @@ impl Host<'_> {
         self.complete(worker, Kind::Ok, None, None);
     }
 
-    /// `asked` is the value of the invocation, and `answer` has the form that `request` demands.
-    pub fn on_kafka_answer(&mut self, worker: usize, request: &str, asked: Value, answer: Value) {
+    /// Handles a reply in the `kafka` workload. `argument` is the invocation's value, and `answer` has been validated for `request`.
+    pub fn on_kafka_answer(&mut self, worker: usize, request: &str, argument: Value, answer: Value) {
         let value = match request {
             "send" => {
-                let key = &asked[0][1];
-                let message = &asked[0][2];
+                let key = &argument[0][1];
+                let message = &argument[0][2];
                 let log = self.kafka_offsets.0.entry(key.as_str().unwrap_or_default().to_owned()).or_default();
                 log.sent = log.sent.max(answer.as_i64());
                 Some(json!([["send", key, [answer, message]]]))
             }
             "list_committed_offsets" => {
-                let keys = || asked.as_array().into_iter().flatten().filter_map(Value::as_str);
+                let keys = || argument.as_array().into_iter().flatten().filter_map(Value::as_str);
                 let positions = &mut self.workers[worker].next_offsets;
                 // Many nodes list -1 for a key without a commit.
                 let position = |key: &str| positions.get(key).copied().or(answer[key].as_i64()).unwrap_or(0).max(0);
@@ -77,7 +78,7 @@ impl Host<'_> {
         self.complete(worker, Kind::Ok, value, None);
     }
 
-    /// Moves the worker's positions. Returns the value of the poll, and the highest offset that it has of each key.
+    /// Advances the worker's offsets. Returns the poll's value for the history, and the highest polled offset of each key.
     fn on_polled(&mut self, worker: usize, mut messages: Value) -> (Value, Map<String, Value>) {
         let mut offsets = Map::new();
         for (key, entries) in messages.as_object_mut().into_iter().flatten() {
@@ -95,19 +96,19 @@ impl Host<'_> {
         (json!([["poll", messages]]), offsets)
     }
 
-    /// True when the worker's final polls have not reached the end of every log, and there is time for another.
-    pub fn poll_again_later(&mut self, place: usize) -> bool {
-        let (Phase::Final(began), worker) = (self.phase, &mut self.workers[place]) else { return false };
+    /// Schedules another final poll if the worker has not reached the end of every log and time remains. Returns whether it did.
+    pub fn poll_again_later(&mut self, worker_index: usize) -> bool {
+        let (Phase::Final(began), worker) = (self.phase, &mut self.workers[worker_index]) else { return false };
         let is_behind = |(key, log): (&String, &Log)| {
             log.sent.max(log.polled).is_some_and(|last| worker.next_offsets.get(key).is_none_or(|next| *next <= last))
         };
         if self.now + POLL_INTERVAL > began + FINAL_POLL_DURATION || !self.kafka_offsets.0.iter().any(is_behind) {
             return false;
         }
-        // A poll without an answer has cost the worker its client, and the keys with it.
+        // After an unanswered poll the worker has a new client with no assigned keys, so assign them again.
         worker.queue.extend(worker.next_offsets.is_empty().then_some((None, Operation::Rewind)));
         worker.queue.push_back((None, Operation::Poll));
-        self.schedule(self.now + POLL_INTERVAL, DEFAULT_RANK, Event::Proceed(place));
+        self.schedule(self.now + POLL_INTERVAL, DEFAULT_RANK, Event::Proceed(worker_index));
         true
     }
 }

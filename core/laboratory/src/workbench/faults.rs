@@ -1,5 +1,4 @@
-//! The life of a node: its start and initialisation, and the faults of the script. A fault that finds nothing to do, such as the
-//! pause of a node that is down, does nothing.
+//! The lifecycle of a node under test: its start, its initialisation and the scripted faults. A fault that does not apply, such as pausing a node that is down, has no effect.
 
 use super::clients::Worker;
 use super::host::{Event, FIRST_RANK, Host, Phase};
@@ -11,17 +10,19 @@ use switchyard_base::clock::Time;
 use switchyard_base::rng::Rng;
 use switchyard_history::workload::{Entry, Failure, Workload};
 
-/// What the host knows of a node.
+/// The workbench's bookkeeping for one node under test.
 #[derive(Clone, Default)]
 pub(super) struct HostedNode {
     pub health: Health,
-    /// What has come due while it was paused or starting again, in that order.
+    /// The events that became due while the node was paused or restarting, in order.
     pub deferred: Vec<Event>,
-    /// The latest second in which it sent messages, and how many.
-    pub sent_in_second: (u64, u32),
-    /// How often it was started.
+    /// The latest second in which the node sent messages.
+    pub last_send_second: u64,
+/// The number of messages that the node sent during `last_send_second`.
+pub sent_in_second: u32,
+    /// The number of times that the node was started.
     start_count: u64,
-    /// The `id` of its latest `init`.
+    /// The message ID of the node's latest `init` request.
     init_id: usize,
 }
 
@@ -29,7 +30,7 @@ pub(super) struct HostedNode {
 pub(super) enum Health {
     #[default]
     Down,
-    /// It has yet to answer `init`, or `topology`.
+    /// The node has not yet answered `init` or `topology`.
     Starting,
     Up,
     Paused,
@@ -37,17 +38,17 @@ pub(super) enum Health {
 
 impl Host<'_> {
     pub fn start_node(&mut self, node: usize) -> Result<(), Abort> {
-        let member = &mut self.hosted_nodes[node];
-        member.health = Health::Starting;
-        member.start_count += 1;
-        member.init_id = self.run.journal.messages.len();
-        let seed = Rng::at(self.script.seed, [u64::MAX - member.start_count, node as u64]).bits();
+        let hosted = &mut self.hosted_nodes[node];
+        hosted.health = Health::Starting;
+        hosted.start_count += 1;
+        hosted.init_id = self.run.journal.messages.len();
+        let seed = Rng::at(self.script.seed, [u64::MAX - hosted.start_count, node as u64]).bits();
         self.nodes.send_input(self.now, node, Input::Start(seed))?;
         self.send_request(node, "init", json!({"node_id": self.test.nodes[node], "node_ids": self.test.nodes}));
         Ok(())
     }
 
-    /// Takes the answer to `init` or `topology`, in `line`.
+    /// Handles a node's reply to `init` or `topology`. `line` is the reply's text.
     pub fn on_setup_answer(
         &mut self,
         node: usize,
@@ -55,9 +56,9 @@ impl Host<'_> {
         failure: Option<Failure>,
         line: &str,
     ) -> Result<(), Abort> {
-        let refusal = |why: String| Abort::by(node, format!("answered {request} wrongly: {why}")).with_line(line);
+        let refusal = |reason: String| Abort::by(node, format!("answered {request} wrongly: {reason}")).with_line(line);
         match failure {
-            Some(Failure::Malformed(why)) => Err(refusal(why)),
+            Some(Failure::Malformed(reason)) => Err(refusal(reason)),
             Some(Failure::Error(code, _)) => Err(refusal(format!("expected {request}_ok, but found error {code}"))),
             Some(_) => {
                 let hint = "an answer needs in_reply_to, a line break and a flush";
@@ -74,7 +75,7 @@ impl Host<'_> {
         }
     }
 
-    /// At the start it waits for the last `init_ok`: a node may greet its neighbours, which must know their names by then.
+    /// Sends the `topology` request. At startup this waits for the last `init_ok`, since a node may contact its neighbours, which must know their own names by then.
     fn send_topology(&mut self, initialised: usize) {
         let nodes = match self.phase {
             Phase::Initialising if !self.workers.iter().all(Worker::is_free) => return,
@@ -88,15 +89,14 @@ impl Host<'_> {
     fn topology(&self) -> Map<String, Value> {
         let names = &self.test.nodes;
         let topology = self.test.topology;
-        let neighbours = |node| topology.neighbours(node, names.len()).into_iter().map(|it| names[it].as_str());
+        let neighbours = |node| topology.neighbours(node, names.len()).into_iter().map(|neighbour| names[neighbour].as_str());
         let listed = if topology == Topology::Line && names.len() == 1 { 0 } else { names.len() };
         (0..listed).map(|node| (names[node].clone(), neighbours(node).collect())).collect()
     }
 
-    /// True for what a node must not get yet. `init` is its first line. After a restart it is asked nothing before it is ready,
-    /// but hears answers, which it may need for that.
+    /// Returns whether `event` must be deferred for the node at index `lane`. A node's first input must be `init`. After a restart it gets no requests until it is ready, but does get replies, which it may need to become ready.
     pub fn must_wait(&self, lane: usize, event: &Event) -> bool {
-        match (self.hosted_nodes.get(lane).map(|member| member.health), event) {
+        match (self.hosted_nodes.get(lane).map(|hosted| hosted.health), event) {
             (Some(Health::Paused), _) => true,
             (Some(Health::Starting), Event::Deliver(id, line) | Event::Duplicate(id, line)) => {
                 let messages = &self.run.journal.messages;
@@ -129,17 +129,19 @@ impl Host<'_> {
         }
         self.active_faults.push(fault);
         self.run.outages.push((fault, self.now..Time::NEVER));
-        self.record_fault(effect, effect.names()[0]);
+        let [start_name, _] = effect.names();
+self.record_fault(effect, start_name);
         Ok(())
     }
 
     pub fn end_fault(&mut self, fault: usize) -> Result<(), Abort> {
-        let Some(place) = self.active_faults.iter().position(|lasting| *lasting == fault) else { return Ok(()) };
-        self.active_faults.remove(place);
+        let Some(position) = self.active_faults.iter().position(|active| *active == fault) else { return Ok(()) };
+        self.active_faults.remove(position);
         let outage = self.run.outages.iter_mut().rfind(|outage| outage.0 == fault);
         outage.expect("it was entered when it began").1.end = self.now;
         let effect = &self.script.faults[fault].effect;
-        self.record_fault(effect, effect.names()[1]);
+        let [_, end_name] = effect.names();
+self.record_fault(effect, end_name);
         match *effect {
             Effect::Kill(node) => self.start_node(node),
             Effect::Pause(node) if self.hosted_nodes[node].health == Health::Paused => {
@@ -160,7 +162,7 @@ impl Host<'_> {
         waiting.into_iter().try_for_each(|event| self.on_event(node, event))
     }
 
-    fn record_fault(&mut self, effect: &Effect, f: &'static str) {
+    fn record_fault(&mut self, effect: &Effect, function: &'static str) {
         let names = &self.test.nodes;
         let value = match effect {
             Effect::Cut(links) => {
@@ -172,7 +174,7 @@ impl Host<'_> {
             Effect::Kill(node) | Effect::Pause(node) => names[*node].as_str().into(),
             Effect::Loss | Effect::Duplicate => self.test.nemesis_probability.into(),
         };
-        self.run.history.push(Entry::nemesis(self.nanoseconds(), f, value));
+        self.run.history.push(Entry::nemesis(self.nanoseconds(), function, value));
     }
 }
 
@@ -187,7 +189,7 @@ impl Effect {
         }
     }
 
-    /// The `f` of its beginning and of its end in a history.
+    /// Returns the function names (Jepsen's `:f`) of the history entries for the fault's start and end.
     fn names(&self) -> [&'static str; 2] {
         match self {
             Self::Cut(_) => ["start-partition", "stop-partition"],

@@ -1,8 +1,6 @@
-//! The operations of a run. They are drawn before it, so that a shrinker can leave some out and keep the others as they were.
+//! Generates the operations of a run in advance, so that a shrinker can remove some without changing the others.
 //!
-//! What depends on the run is left open: a call goes to the next free worker, the key of `lin-kv` is that of the worker's
-//! group, and a consumer of `kafka` polls from where it stands. The keys of `kafka` and of transactions are drawn as slots, which
-//! [`KeySlots`] resolves when a call is made, so that a dropped call uses up no key.
+//! Details that depend on the run are resolved later: a call goes to the next free worker, a `lin-kv` key is that of the worker's group, and a `kafka` consumer polls from its current offset. The keys of `kafka` and of transactions are generated as slots, which [`KeySlots`] resolves when a call is made, so that a dropped call uses up no key.
 
 use super::Test;
 use serde::{Deserialize, Serialize};
@@ -12,7 +10,7 @@ use switchyard_history::workload::Workload;
 
 /// The mean time between 2 crashes of a client of `kafka`.
 const CLIENT_MTBF: Duration = Duration::from_secs(30);
-/// The most keys of an `assign`.
+/// The maximum number of random keys in an `assign` operation.
 const ASSIGNED_MAX: u64 = 4;
 
 /// An operation with its time, which counts from the end of the initialisation.
@@ -20,7 +18,7 @@ const ASSIGNED_MAX: u64 = 4;
 #[serde(deny_unknown_fields)]
 pub(super) struct Call {
     pub at: Time,
-    /// The worker that does it, after waiting if it is busy. Without one any free worker does, or the call is dropped.
+    /// The worker that performs the call once it is free. If `None`, any free worker does, and the call is dropped if all are busy.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub worker: Option<usize>,
     pub operation: Operation,
@@ -32,10 +30,10 @@ pub(super) enum Operation {
     Echo(u64),
     Generate,
     Broadcast(i64),
-    /// An element, or a delta.
+    /// Adds an element to a set, or a delta to a counter.
     Add(i64),
     Read,
-    /// Of `lin-kv`: a reader reads, and another worker does a `cas` from this value, or without one a `write`.
+    /// A `lin-kv` operation. A reading worker reads; any other does a `cas` if `from` is set, and a `write` otherwise.
     Register {
         from: Option<u64>,
         to: u64,
@@ -45,28 +43,28 @@ pub(super) enum Operation {
         message: u64,
     },
     Poll,
-    /// `unpolled` adds the keys with entries that nobody has polled.
+    /// Assigns `keys` to a consumer. `unpolled` adds the keys with entries that nobody has polled.
     Assign {
         keys: Vec<u64>,
         unpolled: bool,
     },
-    /// An `assign` of all keys from offset 0, for which the node is not asked.
+    /// Assigns all keys from offset 0, without contacting the node.
     Rewind,
     Crash,
-    /// Each step is a key, with the value that is written or none for a read.
+    /// A transaction. Each step is a key with the value to write, or `None` for a read.
     Txn(Vec<(u64, Option<u64>)>),
 }
 
 impl Operation {
-    /// A node's library may end at a request that its workload does not have.
+    /// Returns whether the operation is part of `workload`. A node's library may exit on a request from another workload.
     pub fn belongs_to(&self, workload: Workload) -> bool {
-        let is_added_to = matches!(workload, Workload::GSet | Workload::GCounter | Workload::PnCounter);
+        let supports_add = matches!(workload, Workload::GSet | Workload::GCounter | Workload::PnCounter);
         match self {
             Self::Echo(_) => workload == Workload::Echo,
             Self::Generate => workload == Workload::UniqueIds,
             Self::Broadcast(_) => workload == Workload::Broadcast,
-            Self::Add(_) => is_added_to,
-            Self::Read => is_added_to || workload == Workload::Broadcast,
+            Self::Add(_) => supports_add,
+            Self::Read => supports_add || workload == Workload::Broadcast,
             Self::Register { .. } => workload == Workload::LinKv,
             Self::Send { .. } | Self::Poll | Self::Assign { .. } | Self::Rewind | Self::Crash => {
                 workload == Workload::Kafka
@@ -76,7 +74,7 @@ impl Operation {
     }
 }
 
-/// In the order of time.
+/// Generates the calls of a run, sorted by time.
 pub(super) fn draw_calls(test: &Test, seed: u64) -> Vec<Call> {
     let mut generator = Generator { test, rng: Rng::stream(seed, "operations"), value_count: 0 };
     let call = |at, operation| Call { at, worker: None, operation };
@@ -90,7 +88,7 @@ pub(super) fn draw_calls(test: &Test, seed: u64) -> Vec<Call> {
     calls
 }
 
-/// Gaps are uniform from 0 to twice their mean.
+/// Returns arrival times at `rate` per second. The gaps are uniform between 0 and twice their mean.
 fn arrival_times(test: &Test, rate: f64, mut rng: Rng) -> impl Iterator<Item = Time> {
     let limit = test.time_limit.as_secs_f64();
     let mut seconds = 0.0;
@@ -103,7 +101,7 @@ fn arrival_times(test: &Test, rate: f64, mut rng: Rng) -> impl Iterator<Item = T
 struct Generator<'t> {
     test: &'t Test,
     rng: Rng,
-    /// How many values were broadcast or added to the set.
+    /// The number of values that were broadcast or added to the set.
     value_count: i64,
 }
 
@@ -149,7 +147,7 @@ impl Generator<'_> {
         (self.slot(), (self.rng.below(2) != 0).then_some(0))
     }
 
-    /// Each slot is twice as likely as the one before: a run of zero bits is half as likely for each bit more.
+    /// Draws a key slot, each twice as likely as the one before. This works because each extra trailing zero bit is half as likely.
     fn slot(&mut self) -> u64 {
         let mut runs = std::iter::repeat_with(|| u64::from(self.rng.bits().trailing_zeros()));
         runs.find_map(|run| (self.test.key_count as u64).checked_sub(run + 1)).expect("the draws do not end")
@@ -158,20 +156,25 @@ impl Generator<'_> {
 
 /// The keys in use.
 pub(super) struct KeySlots {
-    /// For each slot its key, and the number of writes to that.
-    slots: Vec<(u64, u64)>,
-    writes_max: u64,
+    slots: Vec<Slot>,
+writes_max: u64,
+}
+
+/// A key in use, which is replaced by a fresh one after `KeySlots::writes_max` writes.
+struct Slot {
+key: u64,
+write_count: u64,
 }
 
 impl KeySlots {
     pub fn new(test: &Test) -> Self {
-        Self { slots: (0..test.key_count as u64).map(|key| (key, 0)).collect(), writes_max: test.max_writes_per_key }
+        Self { slots: (0..test.key_count as u64).map(|key| Slot { key, write_count: 0 }).collect(), writes_max: test.max_writes_per_key }
     }
 
-    /// Gives a drawn operation its keys, and its writes their values.
+    /// Replaces the slots in a generated operation by keys, and assigns values to its writes.
     pub fn resolve(&mut self, operation: &mut Operation) {
         match operation {
-            Operation::Assign { keys, .. } => keys.iter_mut().for_each(|key| *key = self.slots[*key as usize].0),
+            Operation::Assign { keys, .. } => keys.iter_mut().for_each(|key| *key = self.slots[*key as usize].key),
             Operation::Send { key, message } => self.step(key, Some(message)),
             Operation::Txn(steps) => steps.iter_mut().for_each(|(key, value)| self.step(key, value.as_mut())),
             _ => {}
@@ -180,12 +183,13 @@ impl KeySlots {
 
     fn step(&mut self, key: &mut u64, written: Option<&mut u64>) {
         let slot = *key as usize;
-        *key = self.slots[slot].0;
+        *key = self.slots[slot].key;
         let Some(value) = written else { return };
-        self.slots[slot].1 += 1;
-        *value = self.slots[slot].1;
+        self.slots[slot].write_count += 1;
+        *value = self.slots[slot].write_count;
         if *value >= self.writes_max {
-            self.slots[slot] = (self.slots.iter().map(|(key, _)| key + 1).fold(0, u64::max), 0);
+            let fresh_key = self.slots.iter().map(|slot| slot.key + 1).fold(0, u64::max);
+self.slots[slot] = Slot { key: fresh_key, write_count: 0 };
         }
     }
 }

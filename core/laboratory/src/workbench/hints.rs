@@ -1,4 +1,4 @@
-//! What a run shows beside its verdict: likely mistakes of the node, and doubts that come from the machine.
+//! Hints that accompany a verdict: likely bugs in the node, and caveats about an overloaded machine.
 
 use super::run::Symptom;
 use super::{FailureReason, Run, count};
@@ -7,24 +7,27 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::Duration;
 use switchyard_history::workload::{Entry, Failure, Kind, Workload, operations};
 
-/// The findings that say only that something had not happened in time. All others hold however slow the machine is.
+/// The findings that mean only that something did not happen in time. All others hold however slow the machine is.
 const TIMING_FINDINGS: [&str; 8] =
     ["lost", "missing", "wrong-sum", "unseen", "no-final-read", "never-ok", "unavailable", "not-replicated"];
 
+/// The machine counts as overloaded if a node waits for a processor during more than this share of the run.
+const OVERLOAD_WAIT_SHARE: f64 = 0.1;
+
 impl Run {
-    /// Sentences about likely mistakes. Some are only of interest when the run `has_failed`.
+    /// Returns sentences about likely bugs. Some are included only if the run `has_failed`.
     pub(super) fn hints(&self, has_failed: bool) -> Vec<String> {
-        let signs = self.symptoms.iter().filter(|(sign, _)| has_failed || **sign != Symptom::StaleRead);
-        let mut hints: Vec<_> = signs.map(|(_, sentence)| sentence.clone()).collect();
+        let symptoms = self.symptoms.iter().filter(|(symptom, _)| has_failed || **symptom != Symptom::StaleRead);
+        let mut hints: Vec<_> = symptoms.map(|(_, sentence)| sentence.clone()).collect();
         if has_failed {
             hints.extend(self.lost_append());
-            let late = self.history.iter().filter(|it| it.is_final && it.error == Some(Failure::Timeout)).count();
+            let late = self.history.iter().filter(|entry| entry.is_final && entry.error == Some(Failure::Timeout)).count();
             hints.extend((late > 0).then(|| format!("{} got no answer in time.", count(late, "final operation"))));
         }
         hints
     }
 
-    /// Why a failure in real time may be the machine's, as a clause.
+    /// Returns a clause that explains why a slow machine may have caused a real-time run's failure, if that is plausible.
     pub(super) fn timing_caveat(&self, reason: &FailureReason) -> Option<String> {
         let lag = self.lag?;
         match reason.name.as_str() {
@@ -42,15 +45,15 @@ impl Run {
         }
     }
 
-    /// How the machine fell behind, as a clause.
+    /// Returns a clause that describes how the machine fell behind, if it did.
     pub(super) fn overload_text(&self) -> Option<String> {
         let lag = self.lag?;
         let starved = || format!("a node waited for a processor during {:.0} % of the run", lag.wait_share_max * 100.0);
         let late = || format!("the host was up to {:.1} s late", lag.host_delay_max.as_secs_f64());
-        (lag.wait_share_max > 0.1).then(starved).or_else(|| (lag.host_delay_max > Duration::SECOND).then(late))
+        (lag.wait_share_max > OVERLOAD_WAIT_SHARE).then(starved).or_else(|| (lag.host_delay_max > Duration::SECOND).then(late))
     }
 
-    /// The transactions that succeeded, in the order of their invocations: the invocation and the outcome.
+    /// Returns the invocation and the outcome of each successful transaction, in invocation order.
     fn committed(&self) -> impl Iterator<Item = (&Entry, &Entry)> {
         let pairs = operations(&self.history).into_iter();
         let pairs = pairs.filter_map(|(call, outcome)| Some((&self.history[call], &self.history[outcome?])));
@@ -66,8 +69,8 @@ impl Run {
                 let has = |item| step[2].as_array().is_some_and(|list| list.contains(item));
                 if step[0] != "r" {
                     earlier.push((&step[2], outcome));
-                } else if let Some((item, by)) = earlier.iter().find(|(item, by)| by.time < call.time && !has(*item)) {
-                    let writer = &by.node;
+                } else if let Some((item, append)) = earlier.iter().find(|(item, append)| append.time < call.time && !has(*item)) {
+                    let writer = &append.node;
                     let reader = &call.node;
                     return Some(format!(
                         "{writer} acknowledged the append of {item} to key {key}, and a later read of {reader} lacks it."
@@ -78,7 +81,7 @@ impl Run {
         None
     }
 
-    /// The first node that has read no register which was written through another.
+    /// Returns the first node that never read a value written through another node.
     pub(super) fn isolated_node(&self) -> Option<&str> {
         let register = |step: &Value| (step[1].as_u64(), step[2].as_u64());
         let invocations = self.history.iter().filter(|entry| entry.kind == Kind::Invoke);
@@ -89,11 +92,12 @@ impl Run {
             steps(outcome).any(|step| writers.get(&register(step)).is_some_and(|writer| **writer != outcome.node))
         };
         let connected: BTreeSet<_> =
-            self.committed().map(|(_, outcome)| outcome).filter(reads_others).map(|it| &it.node).collect();
+            self.committed().map(|(_, outcome)| outcome).filter(reads_others).map(|entry| &entry.node).collect();
         self.test.nodes.iter().find(|node| !connected.contains(node)).map(String::as_str)
     }
 }
 
+/// Returns the steps of a transaction, each a JSON array of function, key and value.
 fn steps(entry: &Entry) -> impl Iterator<Item = &Value> {
     entry.value.as_array().into_iter().flatten()
 }

@@ -1,6 +1,6 @@
 //! The event loop of a run: initialisation, the operations of the script, and the final reads.
 //!
-//! The loop asks the nodes for outputs until its next event is due. That is all it knows of clocks.
+//! The loop polls the nodes for output until its next event is due, and has no other notion of a clock.
 
 use super::clients::{KeyGroup, Worker};
 use super::consumer::KafkaOffsets;
@@ -21,7 +21,7 @@ use switchyard_history::workload::Workload;
 
 /// The time between the last operation and the final reads.
 const RECOVERY: Duration = Duration::from_secs(10);
-/// The ranks within an instant. A fault precedes the messages of its instant, and an answer the end of the wait for it.
+/// The ranks that order events at the same time: faults precede messages, and replies precede timeouts.
 pub(super) const FIRST_RANK: u8 = DEFAULT_RANK - 1;
 pub(super) const LAST_RANK: u8 = DEFAULT_RANK + 1;
 
@@ -29,20 +29,20 @@ pub(super) const LAST_RANK: u8 = DEFAULT_RANK + 1;
 pub(super) enum Event {
     /// A message arrives: its `id`, and its line.
     Deliver(usize, Arc<str>),
-    /// The same for the second time.
+    /// A second copy of a message arrives: its `id`, and its line.
     Duplicate(usize, Arc<str>),
-    /// The alarm of the lane's node.
+    /// A node's alarm fires.
     Alarm,
-    /// A client has waited long enough for the answer to this `msg_id`.
+    /// This client's request with this `msg_id` times out.
     Timeout(usize, u64),
-    /// A place in the script's calls.
+    /// The script's call at this index is due.
     Call(usize),
-    /// A place in the script's faults.
+    /// The script's fault at this index begins.
     BeginFault(usize),
     EndFault(usize),
     TimeLimit,
     FinalReads,
-    /// A worker goes on with what it has queued.
+    /// A worker continues with its queued operations.
     Proceed(usize),
 }
 
@@ -53,7 +53,7 @@ pub(super) enum Phase {
     /// The time limit has come, and operations are still open.
     Draining,
     Recovering,
-    /// The final reads, which have begun at this time.
+    /// The final reads are running, and began at this time.
     Final(Time),
     Over,
 }
@@ -63,21 +63,21 @@ pub(super) struct Host<'a> {
     pub script: &'a Script,
     pub nodes: &'a mut dyn Nodes,
     pub now: Time,
-    /// A node's lane is its place. Events of no node have the lane after theirs.
+    /// The pending events. An event's lane is its node's index, or the node count if it belongs to no node.
     pub events: EventQueue<Event, ()>,
     pub phase: Phase,
     pub hosted_nodes: Vec<HostedNode>,
-    /// The places of the faults that last.
+    /// The script indices of the faults that are in effect.
     pub active_faults: Vec<usize>,
     pub latency: Sampler,
-    /// For each link, when it was last used and how often before in that instant.
+    /// The time at which each link was last used, and the number of earlier uses at that same time.
     pub link_usage: BTreeMap<u64, (Time, u64)>,
     pub services: Services,
     /// The bytes of the messages that have not arrived yet.
     pub bytes_in_flight: usize,
-    /// First a worker for each node that initialises it, then those of the workload.
+    /// The client workers: first one per node to initialise it, then those that run the workload.
     pub workers: Vec<Worker>,
-    /// For each client that was ever opened, its worker.
+    /// The worker of each client that was ever opened.
     pub worker_of_client: Vec<usize>,
     pub key_groups: Vec<KeyGroup>,
     pub kafka_offsets: KafkaOffsets,
@@ -86,7 +86,7 @@ pub(super) struct Host<'a> {
 }
 
 impl Test {
-    /// Plays a script to nodes that have not been started. The test must have passed [`Test::check`].
+    /// Runs `script` against nodes that have not been started. The test must have passed [`Test::check`].
     pub fn run(&self, script: &Script, nodes: &mut dyn Nodes) -> Run {
         let mut host = Host::new(self, script, nodes);
         host.run.abort = host.play().err();
@@ -97,9 +97,9 @@ impl Test {
 impl<'a> Host<'a> {
     fn new(test: &'a Test, script: &'a Script, nodes: &'a mut dyn Nodes) -> Self {
         let count = test.nodes.len();
-        let mut played = script.clone();
-        played.calls = Vec::new();
-        played.has_slots = false;
+        let mut executed = script.clone();
+        executed.calls = Vec::new();
+        executed.has_slots = false;
         Self {
             test,
             script,
@@ -120,7 +120,7 @@ impl<'a> Host<'a> {
             keys: KeySlots::new(test),
             run: Run {
                 test: test.clone(),
-                script: played,
+                script: executed,
                 history: Vec::new(),
                 abort: None,
                 initialised_at: None,
@@ -175,7 +175,7 @@ impl<'a> Host<'a> {
             Event::Alarm if self.hosted_nodes[lane].health == Health::Down => {}
             Event::Alarm => self.nodes.send_input(self.now, lane, Input::Alarm)?,
             Event::Timeout(client, msg_id) => self.on_timeout(client, msg_id)?,
-            Event::Call(place) => self.on_call(place),
+            Event::Call(index) => self.on_call(index),
             Event::BeginFault(fault) => self.begin_fault(fault)?,
             Event::EndFault(fault) => self.end_fault(fault)?,
             Event::TimeLimit => self.phase = Phase::Draining,
@@ -188,13 +188,13 @@ impl<'a> Host<'a> {
         Ok(())
     }
 
-    fn on_call(&mut self, place: usize) {
-        self.schedule_call(place + 1);
-        let Call { at, worker, operation } = &self.script.calls[place];
+    fn on_call(&mut self, index: usize) {
+        self.schedule_call(index + 1);
+        let Call { at, worker, operation } = &self.script.calls[index];
         let first = self.hosted_nodes.len();
         let count = self.test.concurrency;
-        let start = Rng::at(self.script.seed, [u64::MAX, place as u64]).below(count as u64) as usize;
-        let free = || (0..count).map(|it| (start + it) % count).find(|it| self.workers[first + it].is_free());
+        let start = Rng::at(self.script.seed, [u64::MAX, index as u64]).below(count as u64) as usize;
+        let free = || (0..count).map(|offset| (start + offset) % count).find(|offset| self.workers[first + offset].is_free());
         let Some(worker) = worker.or_else(free) else { return };
         let mut operation = operation.clone();
         if self.script.has_slots {
@@ -204,9 +204,9 @@ impl<'a> Host<'a> {
         self.proceed(first + worker);
     }
 
-    fn schedule_call(&mut self, place: usize) {
-        if let Some(call) = self.script.calls.get(place) {
-            self.schedule(self.absolute_time(call.at), DEFAULT_RANK, Event::Call(place));
+    fn schedule_call(&mut self, index: usize) {
+        if let Some(call) = self.script.calls.get(index) {
+            self.schedule(self.absolute_time(call.at), DEFAULT_RANK, Event::Call(index));
         }
     }
 
@@ -217,7 +217,7 @@ impl<'a> Host<'a> {
             Workload::Broadcast | Workload::GSet | Workload::GCounter | Workload::PnCounter | Workload::Kafka
         );
         match self.phase {
-            Phase::Initialising if self.hosted_nodes.iter().all(|member| member.health == Health::Up) => {
+            Phase::Initialising if self.hosted_nodes.iter().all(|hosted| hosted.health == Health::Up) => {
                 self.start_operations();
                 self.nodes.notify(Notice::Operating)?;
             }
@@ -237,11 +237,11 @@ impl<'a> Host<'a> {
     fn start_operations(&mut self) {
         self.phase = Phase::Operating;
         self.run.initialised_at = Some(self.now);
-        for (place, fault) in self.script.faults.iter().enumerate() {
-            self.schedule(self.absolute_time(fault.from), FIRST_RANK, Event::BeginFault(place));
+        for (index, fault) in self.script.faults.iter().enumerate() {
+            self.schedule(self.absolute_time(fault.from), FIRST_RANK, Event::BeginFault(index));
             // The last cut outlasts the open operations, as in Maelstrom: a node that waits for its end is not available.
             if fault.until.0 < self.test.time_limit.0 || !matches!(fault.effect, Effect::Cut(_)) {
-                self.schedule(self.absolute_time(fault.until), FIRST_RANK, Event::EndFault(place));
+                self.schedule(self.absolute_time(fault.until), FIRST_RANK, Event::EndFault(index));
             }
         }
         self.schedule_call(0);
@@ -252,12 +252,12 @@ impl<'a> Host<'a> {
         self.run.initialised_at.unwrap_or_default() + Duration(at.0)
     }
 
-    /// For an event of no node.
+    /// Schedules an event that belongs to no node.
     pub fn schedule(&mut self, at: Time, rank: u8, event: Event) {
         self.events.push(at, rank, self.hosted_nodes.len(), event);
     }
 
-    /// The time of the history.
+    /// Returns the current time in nanoseconds, the unit of the history.
     pub fn nanoseconds(&self) -> u64 {
         self.now.0.saturating_mul(1_000)
     }

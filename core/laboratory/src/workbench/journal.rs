@@ -1,4 +1,4 @@
-//! The journal: every message of a run with its fate, and the counts that Maelstrom reports of them.
+//! The journal: every message of a run with its delivery outcome, and the message counts that Maelstrom reports.
 
 use super::services::SERVICES;
 use super::{Test, format_seconds};
@@ -8,12 +8,12 @@ use switchyard_base::clock::Time;
 use switchyard_base::hint::cut;
 use switchyard_history::workload::Edn;
 
-/// The most messages of a run; one more aborts it.
+/// The maximum number of messages in a run. Exceeding it aborts the run.
 pub(super) const MESSAGES_MAX: usize = 4_000_000;
-/// The most bytes of text that are kept. Later messages are entered without theirs.
+/// The maximum number of bytes of message text to keep. Later messages are recorded without their text.
 const BYTES_MAX: usize = 256_000_000;
 
-/// An end of a message.
+/// The sender or receiver of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Address {
     Node(usize),
@@ -37,12 +37,12 @@ impl Address {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Delivery {
-    /// On its way, or waiting for a node that is paused.
+    /// The message is in flight, or is waiting for a paused node.
     Pending,
     Arrived(Time),
     Cut,
     Lost,
-    /// Its receiver was down.
+    /// The receiver was down.
     Dropped,
 }
 
@@ -61,17 +61,17 @@ impl Delivery {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct SentMessage {
     pub at: Time,
-    /// Who printed it. A node that forwards a request may give the client as `src`.
+    /// The actual sender. A node that forwards a request may give the client as `src`.
     pub from: Address,
     pub to: Address,
-    /// True when neither `src` nor `dest` is a client.
+    /// Whether neither `src` nor `dest` is a client.
     pub is_between_servers: bool,
     pub delivery: Delivery,
     pub line: Option<Arc<str>>,
 }
 
 impl SentMessage {
-    /// Null when the text was not kept.
+    /// Returns the message's body, or null if its text was not kept.
     pub fn body(&self) -> Value {
         let message = self.line.as_ref().and_then(|line| serde_json::from_str::<Value>(line).ok());
         message.map(|mut message| message["body"].take()).unwrap_or_default()
@@ -83,11 +83,11 @@ impl SentMessage {
     }
 }
 
-/// In the order of sending. A message's place is its `id`.
+/// All messages in the order of sending. A message's index is its `id`.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Journal {
     pub messages: Vec<SentMessage>,
-    /// The first is the place of a message that arrived twice, and the second the time of its second arrival.
+    /// The ID of each message that arrived twice, with the time of its second arrival.
     pub duplicates: Vec<(usize, Time)>,
     bytes: usize,
 }
@@ -103,14 +103,14 @@ impl Journal {
         self.messages.iter().filter(|sent| sent.is_between_servers).count()
     }
 
-    /// The part `net` of the result, for a history of so many operations.
+    /// Returns the `net` section of the results, given the number of `operations` in the history.
     pub fn statistics(&self, operations: usize) -> Edn {
         let part = |is_counted: fn(&SentMessage) -> bool, operations: usize| {
             let counted = || self.messages.iter().filter(|sent| is_counted(sent));
-            let twice = self.duplicates.iter().filter(|(id, _)| is_counted(&self.messages[*id])).count();
+            let duplicate_count = self.duplicates.iter().filter(|(id, _)| is_counted(&self.messages[*id])).count();
             let sent = counted().count();
-            let received = counted().filter(|it| matches!(it.delivery, Delivery::Arrived(_)));
-            let counts = [("send-count", sent), ("recv-count", received.count() + twice), ("msg-count", sent)];
+            let received = counted().filter(|message| matches!(message.delivery, Delivery::Arrived(_)));
+            let counts = [("send-count", sent), ("recv-count", received.count() + duplicate_count), ("msg-count", sent)];
             let ratio = (operations > 0).then(|| ("msgs-per-op", (sent as f64 / operations as f64).into()));
             Edn::map(counts.into_iter().map(|(name, count)| (name, count.into())).chain(ratio))
         };

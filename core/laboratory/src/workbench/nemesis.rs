@@ -1,4 +1,4 @@
-//! The faults of a run, drawn before it. Each nemesis alternates between a fault and its end, whatever the others do.
+//! Generates the faults of a run in advance. Each nemesis (Jepsen's term for a fault injector) alternately starts and ends a fault, independently of the others.
 
 use super::Test;
 use serde::{Deserialize, Serialize};
@@ -9,13 +9,13 @@ use switchyard_base::rng::Rng;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Nemesis {
-    /// Cuts in both directions, in one of Maelstrom's 4 shapes.
+    /// Links are cut in both directions, in one of Maelstrom's four partition shapes.
     Partition,
-    /// A node ends, and starts again without its memory.
+    /// A node is killed, and later restarts without its memory.
     Kill,
-    /// A node stands still, and its messages wait.
+    /// A node is paused, and messages to it wait.
     Pause,
-    /// A node cannot send to the others, or cannot hear them.
+    /// A node cannot send to the others, or cannot receive from them.
     OneWay,
     /// Some messages vanish.
     Loss,
@@ -32,11 +32,11 @@ pub(super) struct Fault {
     pub effect: Effect,
 }
 
-/// Nodes are places in [`Test::nodes`].
+/// The effect of a fault. Nodes are indices into [`Test::nodes`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(super) enum Effect {
-    /// The links that carry nothing, each from a sender to a receiver.
+    /// The cut links, each as a sender and a receiver.
     Cut(Vec<(usize, usize)>),
     Kill(usize),
     Pause(usize),
@@ -55,7 +55,7 @@ impl Nemesis {
         ("duplicate", Self::Duplicate),
     ];
 
-    /// The first partition comes at once, as in Maelstrom. The other faults wait, so that there is something to lose.
+    /// Generates this nemesis's faults. The first partition starts immediately, as in Maelstrom. Other faults start after a delay, so that there is state to lose.
     fn faults(self, test: &Test, mut rng: Rng) -> Vec<Fault> {
         let gap = |rng: &mut Rng| Duration::from_millis(1 + rng.below(2 * test.nemesis_interval.0 / 1_000));
         let end = Time(test.time_limit.0);
@@ -71,7 +71,7 @@ impl Nemesis {
 
     fn effect(self, count: usize, rng: &mut Rng) -> Effect {
         let mut order: Vec<_> = (0..count).collect();
-        (1..count).for_each(|place| order.swap(place, rng.below(place as u64 + 1) as usize));
+        (1..count).for_each(|index| order.swap(index, rng.below(index as u64 + 1) as usize));
         let cut = |is_cut: &dyn Fn(usize, usize) -> bool| {
             let pairs = (0..count).flat_map(|from| (0..count).map(move |to| (from, to)));
             Effect::Cut(pairs.filter(|&(from, to)| from != to && is_cut(order[from], order[to])).collect())
@@ -81,7 +81,7 @@ impl Nemesis {
             (Self::Partition, 0) => split(1),
             (Self::Partition, 1) => split(((count - 1) / 3).max(1)),
             (Self::Partition, 2) => split(count / 2),
-            // On a ring, a node that reaches so far in both directions has a majority. Up to 3 nodes that is every node.
+            // Each node on a ring reaches just enough neighbours on both sides for a majority. With up to 3 nodes, that would cut nothing.
             (Self::Partition, _) if count > 3 => {
                 cut(&|from, to| from.abs_diff(to).min(count - from.abs_diff(to)) > (count / 2).div_ceil(2))
             }
@@ -96,7 +96,7 @@ impl Nemesis {
     }
 }
 
-/// In the order of their beginnings.
+/// Generates the faults of all enabled nemeses, sorted by start time.
 pub(super) fn faults(test: &Test, seed: u64) -> Vec<Fault> {
     let chosen = Nemesis::ALL.into_iter().filter(|(_, nemesis)| test.nemeses.contains(nemesis));
     let mut faults: Vec<_> = chosen.flat_map(|(name, nemesis)| nemesis.faults(test, Rng::stream(seed, name))).collect();
@@ -114,7 +114,7 @@ mod tests {
         let shape = |seed| {
             let Effect::Cut(links) = Nemesis::Partition.effect(7, &mut Rng::stream(seed, "test")) else { panic!() };
             assert!(links.iter().all(|&(from, to)| links.contains(&(to, from))));
-            let mut reached: Vec<_> = (0..7).map(|node| 7 - links.iter().filter(|it| it.0 == node).count()).collect();
+            let mut reached: Vec<_> = (0..7).map(|node| 7 - links.iter().filter(|link| link.0 == node).count()).collect();
             reached.sort_unstable();
             reached
         };

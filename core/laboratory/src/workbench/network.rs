@@ -1,7 +1,6 @@
-//! The network: which lines are messages, how long they take, and which of them arrive.
+//! The simulated network: parses the nodes' output lines as messages, and delays, drops or delivers them.
 //!
-//! A message is delivered as it was printed, with an `id` added, so its numbers and the order of its fields stay as they are. A cut
-//! takes the messages that are sent while it lasts.
+//! A message is delivered as it was printed, with an `id` added, so its numbers and the order of its fields are preserved. Messages that are sent while their link is cut are lost.
 
 use super::answers::quote_long_integers;
 use super::faults::Health;
@@ -20,23 +19,23 @@ use switchyard_base::hint::{cut, short};
 use switchyard_base::rng::Rng;
 use switchyard_history::workload::Workload;
 
-/// The least time between servers. Without it, a node that asks a service until something changes would stop virtual time.
+/// The minimum latency between servers. Without it, a node that polls a service until something changes would stop virtual time.
 pub(super) const LATENCY_MIN: Duration = Duration(100);
-/// The most messages of a node within a second.
+/// The maximum number of messages per second from one node.
 const MESSAGE_RATE_MAX: u32 = 50_000;
-/// A node's messages are searched for a storm whenever it has sent so many more within a second.
+/// The number of messages from a node, within one second, between checks for a message storm.
 const STORM_SAMPLE: usize = 2_000;
-/// The most bytes of messages that have not arrived.
+/// The maximum number of bytes in flight.
 const IN_FLIGHT_MAX: usize = 256_000_000;
 
 impl Host<'_> {
     pub fn on_line(&mut self, node: usize, line: &str) -> Result<(), Abort> {
-        let abort = |what: &str| Abort::by(node, what).with_line(line);
+        let abort = |reason: &str| Abort::by(node, reason).with_line(line);
         let second = self.now.0 / SECOND;
-        let member = &mut self.hosted_nodes[node];
-        member.sent_in_second =
-            (second, if member.sent_in_second.0 == second { member.sent_in_second.1 + 1 } else { 1 });
-        if member.sent_in_second.1 > MESSAGE_RATE_MAX {
+        let hosted = &mut self.hosted_nodes[node];
+hosted.sent_in_second = if hosted.last_send_second == second { hosted.sent_in_second + 1 } else { 1 };
+hosted.last_send_second = second;
+if hosted.sent_in_second > MESSAGE_RATE_MAX {
             return Err(abort(&format!("floods the network with more than {MESSAGE_RATE_MAX} messages in a second")));
         }
         if self.bytes_in_flight > IN_FLIGHT_MAX || self.run.journal.messages.len() >= MESSAGES_MAX {
@@ -45,17 +44,17 @@ impl Host<'_> {
         }
         let mut message: Value = serde_json::from_str(line)
             .map_err(|_| abort("printed a line that is not JSON (a log belongs on standard error)"))?;
-        let ends = self.parse_endpoints(&message).map_err(|what| abort(&what))?;
+        let ends = self.parse_endpoints(&message).map_err(|reason| abort(&reason))?;
         let id = self.run.journal.messages.len();
         let line = match message.get_mut("id") {
-            Some(own) => {
-                *own = id.into();
+            Some(existing_id) => {
+                *existing_id = id.into();
                 message.to_string()
             }
             None => format!("{{\"id\":{id},{}", &line.trim()[1..]),
         };
         self.send(Address::Node(node), ends, line.into());
-        let is_busy = (self.hosted_nodes[node].sent_in_second.1 as usize).is_multiple_of(STORM_SAMPLE);
+        let is_busy = (self.hosted_nodes[node].sent_in_second as usize).is_multiple_of(STORM_SAMPLE);
         if let Some(storm) =
             (is_busy && !self.run.symptoms.contains_key(&Symptom::MessageStorm)).then(|| self.storm(node)).flatten()
         {
@@ -65,20 +64,20 @@ impl Host<'_> {
         Ok(())
     }
 
-    /// A request that makes up a twentieth of a node's latest messages, and far more than the clients have asked meanwhile.
-    fn storm(&self, node: usize) -> Option<String> {
+    /// Describes a message storm, if there is one: a single request that makes up at least a twentieth of the node's latest messages, and far outnumbers the client requests in that time.
+    /*>>detect_message_storm*/ fn storm(&self, node: usize) -> Option<String> {
         let mut repeats = BTreeMap::<_, usize>::new();
-        let mut own = 0;
-        let mut asked = 0;
+        let mut sampled = 0;
+        let mut client_requests = 0;
         for sent in self.run.journal.messages.iter().rev() {
-            asked += usize::from(sent.from.is_client());
+            client_requests += usize::from(sent.from.is_client());
             let (true, Address::Node(to)) = (sent.from == Address::Node(node), sent.to) else { continue };
             if let Some(body) = sent.body().as_object_mut().filter(|body| !body.contains_key("in_reply_to")) {
                 body.remove("msg_id");
                 *repeats.entry((to, Value::Object(std::mem::take(body)).to_string())).or_default() += 1;
             }
-            own += 1;
-            if own == STORM_SAMPLE {
+            sampled += 1;
+            if sampled == STORM_SAMPLE {
                 break;
             }
         }
@@ -86,16 +85,16 @@ impl Host<'_> {
         let names = &self.test.nodes;
         let at = format_seconds(self.now);
         let body = cut(&body, 200);
-        (count >= (STORM_SAMPLE / 20).max(20 * asked)).then(|| {
+        (count >= (STORM_SAMPLE / 20).max(20 * client_requests)).then(|| {
             format!(
-                "A message storm: by {at}, {count} of the latest {own} messages of {} were {body}, to {}. A node should pass a \
+                "A message storm: by {at}, {count} of the latest {sampled} messages of {} were {body}, to {}. A node should pass a \
                  value on only when it is new to it.",
                 names[node], names[to]
             )
         })
     }
 
-    /// `src` and `dest`, or what the node did wrong.
+    /// Parses `src` and `dest`, or returns a description of what the node did wrong.
     fn parse_endpoints(&self, message: &Value) -> Result<[Address; 2], String> {
         let fields = message.as_object().filter(|_| message["body"].is_object());
         let fields = fields.ok_or("printed a line that is not a message, which is an object with a body")?;
@@ -115,8 +114,8 @@ impl Host<'_> {
         if let Some(number) = name.strip_prefix('c') {
             return number.parse().ok().filter(|number| *number < self.worker_of_client.len()).map(Address::Client);
         }
-        let node = self.test.nodes.iter().position(|known| known == name).map(Address::Node);
-        node.or_else(|| SERVICES.iter().position(|known| *known == name).map(Address::Service))
+        let node = self.test.nodes.iter().position(|candidate| candidate == name).map(Address::Node);
+        node.or_else(|| SERVICES.iter().position(|candidate| *candidate == name).map(Address::Service))
     }
 
     /// Sends a message of a client or a service.
@@ -171,8 +170,7 @@ impl Host<'_> {
         }
     }
 
-    /// The draws for a message depend on its link, its time and how many the link has had in that instant. So they stay as they
-    /// are when a shrinker removes other operations.
+    /// Returns a message's random stream, which depends on its link, its time and the number of earlier messages on that link at that time. The draws therefore do not change when a shrinker removes other operations.
     fn rng_for(&mut self, src: Address, to: Address) -> Rng {
         let number = |address| match address {
             Address::Node(node) => node as u64,
@@ -181,7 +179,8 @@ impl Host<'_> {
         };
         let link = number(src) << 8 | number(to);
         let (latest, count) = self.link_usage.entry(link).or_default();
-        (*latest, *count) = (self.now, if *latest == self.now { *count + 1 } else { 0 });
+        *count = if *latest == self.now { *count + 1 } else { 0 };
+*latest = self.now;
         Rng::at(self.script.seed, [*count << 16 | link, self.now.0])
     }
 
@@ -218,9 +217,9 @@ impl Host<'_> {
         let Some(mut answer) = self.services.answer(self.now, service, src, request) else {
             let name = SERVICES[service];
             let kind = short(&request["type"].to_string());
-            let known = if name == "lin-tso" { "only ts" } else { "read, write and cas" };
+            let supported = if name == "lin-tso" { "only ts" } else { "read, write and cas" };
             return self.run.note_symptom(Symptom::UnknownRequest, |_| {
-                format!("{name} does not answer the request {kind} of {src}: it has {known}.")
+                format!("{name} does not answer the request {kind} of {src}: it has {supported}.")
             });
         };
         if let Some(newest) = self.services.take_missed_value().filter(|_| matches!(self.phase, Phase::Final(_))) {

@@ -14,11 +14,11 @@ use switchyard_diagram::{Language, Mark, Message, Recording, Scale, Severity, Sp
 use switchyard_history::Holds;
 use switchyard_history::workload::{Entry, operations};
 
-/// The most messages of a recording, and the most operations. A longer run keeps those around its violation, or the first.
+/// The maximum number of messages, and of operations, in a recording. A longer run keeps those around its violation, or else the first ones.
 const EVENTS_MAX: usize = 50_000;
 
 impl Run {
-    /// All messages between servers, with the operations and the faults.
+    /// Returns a recording of the messages between servers, the operations and the faults.
     pub fn recording(&self, reason: Option<&FailureReason>) -> Recording {
         let messages = &self.journal.messages;
         let focus = reason.map_or(Time::ZERO, |reason| reason.lost_value.as_ref().map_or(reason.at, |loss| loss.at));
@@ -37,9 +37,9 @@ impl Run {
         recording
     }
 
-    /// For a lost value, only its broadcast, the messages that spread it and the final reads; else the whole recording.
+    /// Returns a recording of only a lost value's broadcast, the messages that spread it and the final reads. If no value was lost, returns the full recording.
     pub fn excerpt(&self, reason: Option<&FailureReason>) -> Recording {
-        let Some(LostValue { missing, carriers, .. }) = reason.and_then(|it| it.lost_value.as_ref()) else {
+        let Some(LostValue { missing, carriers, .. }) = reason.and_then(|reason| reason.lost_value.as_ref()) else {
             return self.recording(reason);
         };
         let mut operations = operations(&self.history);
@@ -61,11 +61,11 @@ impl Run {
     ) -> Recording {
         let mut recording = Recording { scale: Scale::Microseconds, ..Recording::default() };
         recording.lanes.clone_from(&self.test.nodes);
-        let again: BTreeMap<_, _> = self.journal.duplicates.iter().copied().collect();
+        let duplicate_arrivals: BTreeMap<_, _> = self.journal.duplicates.iter().copied().collect();
         for id in ids {
             let sent = &self.journal.messages[*id];
             let message = message(sent, &mut recording.lanes);
-            let copy = again.get(id).map(|at| Message { arrived: Some(at.0 as i64), ..message.clone() });
+            let copy = duplicate_arrivals.get(id).map(|at| Message { arrived: Some(at.0 as i64), ..message.clone() });
             recording.messages.extend([message].into_iter().chain(copy));
         }
         recording.marks.extend(operations.iter().map(|operation| self.mark(*operation, reason)));
@@ -83,13 +83,13 @@ impl Run {
 
     fn mark(&self, (call, outcome): (usize, Option<usize>), reason: Option<&FailureReason>) -> Mark {
         let is_cited =
-            reason.is_some_and(|it| it.entries.iter().any(|index| *index == call || Some(*index) == outcome));
+            reason.is_some_and(|reason| reason.entries.iter().any(|index| *index == call || Some(*index) == outcome));
         let call = &self.history[call];
         let outcome = outcome.map(|index| &self.history[index]);
-        let lost = reason.and_then(|it| it.lost_value.as_ref()).map(|loss| &loss.missing.value);
-        let finally_read = outcome.filter(|it| it.is_final).and_then(|it| it.value.as_array());
+        let lost = reason.and_then(|reason| reason.lost_value.as_ref()).map(|loss| &loss.missing.value);
+        let final_read = outcome.filter(|entry| entry.is_final).and_then(|entry| entry.value.as_array());
         let at = format_seconds(Time(call.time / 1_000));
-        let (text, tone) = match (lost, finally_read) {
+        let (text, severity) = match (lost, final_read) {
             (Some(value), Some(read)) if read.contains(value) => {
                 (text!("read at {at} has {value}", "{at} 的读取包含 {value}"), Severity::Plain)
             }
@@ -98,7 +98,7 @@ impl Run {
             _ => (operation_label(call, outcome), Severity::Plain),
         };
         let lane = self.test.nodes.iter().position(|name| *name == call.node).unwrap_or_default();
-        Mark { lane, at: (call.time / 1_000) as i64, text, tone }
+        Mark { lane, at: (call.time / 1_000) as i64, text, tone: severity }
     }
 
     fn draw_fault(&self, effect: &Effect, time: &Range<Time>, recording: &mut Recording) {
@@ -112,12 +112,12 @@ impl Run {
             Effect::Loss => span(0, text!("all links lose messages", "所有链路都会丢消息")),
             Effect::Duplicate => span(0, text!("all links duplicate messages", "所有链路都会重复消息")),
             Effect::Cut(links) => {
-                // Only the nodes that suffer most are marked: an isolated one, or the smaller side of a partition.
-                let suffered = |node| links.iter().filter(|link| link.0 == node || link.1 == node).count();
-                let most = (0..names.len()).map(suffered).fold(1, usize::max);
-                for node in (0..names.len()).filter(|node| suffered(*node) == most) {
+                // Mark only the nodes with the most cut links: an isolated node, or the smaller side of a partition.
+                let cut_count = |node| links.iter().filter(|link| link.0 == node || link.1 == node).count();
+                let max_cut_count = (0..names.len()).map(cut_count).fold(1, usize::max);
+                for node in (0..names.len()).filter(|node| cut_count(*node) == max_cut_count) {
                     let unreached: Vec<_> =
-                        links.iter().filter(|it| it.0 == node).map(|it| names[it.1].clone()).collect();
+                        links.iter().filter(|link| link.0 == node).map(|link| names[link.1].clone()).collect();
                     let [en, zh] = [Language::En, Language::Zh].map(|language| cut(&language.list(&unreached), 60));
                     if unreached.is_empty() {
                         span(node, text!("hears no other node", "收不到其他节点的消息"))
@@ -130,13 +130,13 @@ impl Run {
     }
 }
 
-/// At most [`EVENTS_MAX`] items, most of them from before the point at which `is_before` turns false.
+/// Returns at most [`EVENTS_MAX`] items, mostly from before the point at which `is_before` turns false.
 fn window_around<T>(items: &[T], is_before: impl Fn(&T) -> bool) -> &[T] {
     let end = (items.partition_point(is_before) + EVENTS_MAX / 5).max(EVENTS_MAX).min(items.len());
     &items[end.saturating_sub(EVENTS_MAX)..end]
 }
 
-/// A service gets its lane with its first message.
+/// Converts a message for the diagram, adding a lane for a service at its first message.
 fn message(sent: &SentMessage, lanes: &mut Vec<String>) -> Message {
     let [from, to] = [sent.from, sent.to].map(|address| match address {
         Address::Service(service) => lanes.iter().position(|name| name == SERVICES[service]).unwrap_or_else(|| {
@@ -156,13 +156,13 @@ fn message(sent: &SentMessage, lanes: &mut Vec<String>) -> Message {
     Message { from, to, sent: sent.at.0 as i64, arrived, label }
 }
 
-/// Such as `read → [1,2]`.
+/// Returns an operation's label, such as `read → [1,2]`.
 fn operation_label(call: &Entry, outcome: Option<&Entry>) -> Text {
-    let asked = if call.value.is_null() { String::new() } else { format!(" {}", short(&call.value.to_string())) };
+    let argument = if call.value.is_null() { String::new() } else { format!(" {}", short(&call.value.to_string())) };
     let answer = match outcome {
         Some(Entry { error: Some(failure), .. }) => format!(" → {}", failure.name()),
         Some(Entry { value, .. }) if *value != call.value => format!(" → {}", short(&value.to_string())),
         _ => String::new(),
     };
-    Text::untranslated(format!("{}{asked}{answer}", call.f))
+    Text::untranslated(format!("{}{argument}{answer}", call.f))
 }

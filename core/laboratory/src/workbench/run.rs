@@ -1,4 +1,4 @@
-//! A finished run, and what its journal tells without a checker.
+//! A finished run, and the diagnostics that need only its recorded messages.
 
 use super::journal::{Address, Journal};
 use super::{Abort, Script, Test, format_seconds};
@@ -7,36 +7,36 @@ use std::ops::Range;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_history::workload::Entry;
 
-/// What happened in a run.
+/// The record of a finished run.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Run {
-    /// Its settings.
+    /// The run's settings.
     pub test: Test,
     /// The calls that were made, each with its worker, and the faults.
     pub script: Script,
-    /// What the clients saw, and the nemesis did.
+    /// The history of client operations and injected faults.
     pub history: Vec<Entry>,
-    /// Why it ended early, if it did.
+    /// The reason that the run ended early, if it did.
     pub abort: Option<Abort>,
-    /// When the initialisation was over, if it ever was.
+    /// The time at which initialisation finished, if it did.
     pub initialised_at: Option<Time>,
-    /// When the run was over.
+    /// The time at which the run ended.
     pub ended_at: Time,
-    /// How far the machine fell behind; none in virtual time.
+    /// The delays caused by the machine, or `None` in virtual time.
     pub lag: Option<Lag>,
-    /// The number of calls in the script that was played, of which some may have found no free worker.
+    /// The number of calls in the original script, some of which may have found no free worker.
     pub(super) planned_count: usize,
-    /// The first sign of each kind of mistake, as a sentence.
+    /// A description of the first occurrence of each symptom.
     pub(super) symptoms: BTreeMap<Symptom, String>,
     pub(super) journal: Journal,
-    /// For each call of the script, the index of its invocation in the history.
+    /// The history index of the invocation of each call in `script`.
     pub(super) invocations: Vec<usize>,
-    /// The faults that took effect: each one's place in the script, and when it lasted.
+    /// The faults that took effect, each as its index in the script and its time range.
     pub(super) outages: Vec<(usize, Range<Time>)>,
 }
 
-/// Delays in real time that are the machine's and not the nodes'.
+/// Delays in a real-time run that are caused by the machine rather than by the nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Lag {
@@ -48,7 +48,7 @@ pub struct Lag {
     pub wait_share_max: f64,
 }
 
-/// Something in the messages that points at a mistake.
+/// A pattern in the messages that suggests a bug in the node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Symptom {
     MessageStorm,
@@ -59,13 +59,13 @@ pub(super) enum Symptom {
 }
 
 impl Run {
-    pub(super) fn note_symptom(&mut self, sign: Symptom, sentence: impl FnOnce(&Self) -> String) {
-        if !self.symptoms.contains_key(&sign) {
-            self.symptoms.insert(sign, sentence(self));
+    pub(super) fn note_symptom(&mut self, symptom: Symptom, sentence: impl FnOnce(&Self) -> String) {
+        if !self.symptoms.contains_key(&symptom) {
+            self.symptoms.insert(symptom, sentence(self));
         }
     }
 
-    /// Where this run and another of the same script part; none if all their messages are the same.
+    /// Describes where this run diverges from another run of the same script, or returns `None` if all their messages are equal.
     pub fn divergence_from(&self, other: &Self) -> Option<String> {
         let runs = [self, other].map(|run| &run.journal.messages);
         let sent = |id: usize| runs.map(|run| run.get(id).map(|sent| (sent.at, sent.from, sent.to, &sent.line)));
@@ -80,18 +80,18 @@ impl Run {
         ))
     }
 
-    /// Every message as a line of text, with its time and its fate.
+    /// Returns every message as a line of text, with its time and its delivery outcome.
     pub fn message_lines(&self) -> impl Iterator<Item = String> {
         self.journal.messages.iter().map(|sent| format!("{} ({})", sent.describe(&self.test), sent.delivery.describe()))
     }
 
-    /// The nodes that have sent nothing since they were handed a client's request that timed out, with that request.
+    /// Returns the nodes that have sent nothing since they were sent a client request that timed out, each with that request.
     pub fn silent_nodes(&self) -> Vec<(usize, String)> {
         let messages = &self.journal.messages;
         let silent = |node| {
             let last = messages.iter().rposition(|sent| sent.from == Address::Node(node))?;
-            let asked = messages[last..].iter().find(|sent| sent.to == Address::Node(node) && sent.from.is_client())?;
-            (asked.at + self.test.client_timeout() <= self.ended_at).then(|| (node, asked.describe(&self.test)))
+            let request = messages[last..].iter().find(|sent| sent.to == Address::Node(node) && sent.from.is_client())?;
+            (request.at + self.test.client_timeout() <= self.ended_at).then(|| (node, request.describe(&self.test)))
         };
         (0..self.test.nodes.len()).filter_map(silent).collect()
     }

@@ -8,34 +8,34 @@ use serde::{Deserialize, Serialize};
 
 const VERSION: u32 = 1;
 
-/// What happens in a run, apart from what the nodes do.
+/// The client operations, faults and seed of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct Script {
     version: u32,
-    /// Of latencies, losses, services and the nodes' own random numbers.
+    /// The seed for latencies, losses, services and the nodes' own random numbers.
     pub seed: u64,
     pub(super) faults: Vec<Fault>,
-    /// Invariant: in the order of time.
+    /// The client calls. Invariant: sorted by time.
     pub(super) calls: Vec<Call>,
-    /// True when the keys of its calls are still slots. The script of a run, which is the one that is stored, has keys.
+    /// Whether the calls' keys are still placeholder slots for `KeySlots` to resolve. A finished run's script, which is the one that is stored, has real keys.
     #[serde(skip)]
     pub(super) has_slots: bool,
 }
 
 impl Script {
-    /// The script of a seed, for a test that has passed [`Test::check`].
+    /// Generates the script for `seed`. The test must have passed [`Test::check`].
     pub fn draw(test: &Test, seed: u64) -> Self {
         let faults = nemesis::faults(test, seed);
         let calls = generator::draw_calls(test, seed);
         Self { version: VERSION, seed, faults, calls, has_slots: true }
     }
 
-    /// Reads what [`Script::to_json`] wrote.
+    /// Parses the output of [`Script::to_json`].
     ///
     /// # Errors
-    /// What is wrong with the text, or why it does not fit the test.
+    /// Returns an error if the text is invalid or the script does not fit `test`.
     pub fn parse(text: &str, test: &Test) -> Result<Self, String> {
         let script: Self =
             serde_json::from_str(text).map_err(|error| switchyard_base::hint::cut(&error.to_string(), 300))?;
@@ -56,7 +56,7 @@ impl Script {
             (calls().all(|call| call.worker < Some(test.concurrency)), "only workers of this test"),
             (calls().is_sorted_by_key(|call| call.at), "calls in the order of time"),
             (calls().all(|call| call.at.0 < end), "calls within the time limit"),
-            (faults().all(|it| it.from <= it.until && it.until.0 <= end), "faults that end within the time limit"),
+            (faults().all(|fault| fault.from <= fault.until && fault.until.0 <= end), "faults that end within the time limit"),
         ];
         match rules.into_iter().find(|(holds, _)| !holds) {
             Some((_, expected)) => Err(format!("expected {expected}")),
@@ -64,7 +64,7 @@ impl Script {
         }
     }
 
-    /// JSON with a line for each fault and each call.
+    /// Serialises the script as JSON, with one line per fault and per call.
     pub fn to_json(&self) -> String {
         fn json_lines(items: &[impl Serialize]) -> String {
             let line = |item| format!("\n  {}", serde_json::to_string(item).expect("a script has no map"));
@@ -76,12 +76,12 @@ impl Script {
         format!("{{\"version\":{VERSION},\"seed\":{seed},\"faults\":[{faults}\n],\"calls\":[{calls}\n]}}\n")
     }
 
-    /// Whether anything is to go wrong.
+    /// Returns whether the script contains any faults.
     pub fn has_faults(&self) -> bool {
         !self.faults.is_empty()
     }
 
-    /// Such as "1 fault and 2 operations".
+    /// Describes the script's size, such as "1 fault and 2 operations".
     pub fn size_text(&self) -> String {
         format!("{} and {}", count(self.faults.len(), "fault"), count(self.calls.len(), "operation"))
     }

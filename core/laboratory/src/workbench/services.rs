@@ -1,4 +1,4 @@
-//! The services that nodes build on: 3 key-value stores of falling consistency, and a timestamp oracle.
+//! The services that nodes can use: three key-value stores with decreasing consistency guarantees, and a timestamp oracle.
 //!
 //! Unlike Maelstrom's, the replicas of `lww-kv` converge.
 
@@ -7,14 +7,18 @@ use std::collections::{BTreeMap, VecDeque};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
 
-/// Their names; a service is a place in this list.
+/// The service names. A service is identified by its index in this list.
 pub(super) const SERVICES: [&str; 4] = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
-/// How many states of `seq-kv` can be read, the newest among them.
+/// The number of `seq-kv` states that can be read, including the newest.
 const STATES_MAX: usize = 32;
 const REPLICAS: u64 = 5;
 const MERGE_INTERVAL: Duration = Duration::from_millis(50);
 
-/// Keys are JSON, in which the fields of objects are sorted.
+// Maelstrom's error codes.
+const KEY_DOES_NOT_EXIST: u8 = 20;
+const PRECONDITION_FAILED: u8 = 22;
+
+/// A store's contents. Keys are JSON text in which object fields are sorted.
 type Map = BTreeMap<String, Value>;
 
 pub(super) struct Services {
@@ -30,11 +34,11 @@ struct Sequential {
     newest: Map,
     /// The number of the newest state.
     version: usize,
-    /// For the latest changes, the oldest first: the key, and its value before. Invariant: shorter than [`STATES_MAX`].
+    /// The key and previous value of each recent change, oldest first. Invariant: shorter than [`STATES_MAX`].
     undo: VecDeque<(String, Option<Value>)>,
     /// The state that each sender has seen last.
     positions: BTreeMap<String, usize>,
-    /// The newest value of the key, if the latest answer was made from another.
+    /// The key's newest value, if the latest reply was based on a different one.
     missed_value: Option<Value>,
 }
 
@@ -52,7 +56,7 @@ impl Services {
         Self { rng: Rng::stream(seed, "services"), linearizable, sequential, replicated, timestamps: 0 }
     }
 
-    /// The body of the answer, without `in_reply_to`; none for a type that the service does not have.
+    /// Handles a request and returns the reply's body, without `in_reply_to`. Returns `None` for a request type that the service does not support.
     pub fn answer(&mut self, now: Time, service: usize, sender: &str, request: &Value) -> Option<Value> {
         let key = request["key"].to_string();
         match SERVICES[service] {
@@ -70,14 +74,14 @@ impl Services {
         }
     }
 
-    /// The value that the latest answer of `seq-kv` would have had, if that answer was stale.
+    /// Takes the up-to-date value that the latest `seq-kv` reply missed, if that reply was stale.
     pub fn take_missed_value(&mut self) -> Option<Value> {
         self.sequential.missed_value.take()
     }
 }
 
 impl Sequential {
-    /// A request that changes nothing is answered from any state that its sender has not passed.
+    /// Handles a request. One that changes nothing is answered from a random state that is no older than the last one its sender saw.
     fn answer(&mut self, rng: &mut Rng, sender: &str, key: String, request: &Value) -> Option<Value> {
         let position = self.positions.entry(sender.to_owned()).or_default();
         let age = rng.below((self.version - *position).min(self.undo.len()) as u64 + 1) as usize;
@@ -111,8 +115,8 @@ impl Replicated {
             self.merged.extend(fresh.filter_map(|(key, mut writes)| Some((key, writes.pop()?.1))));
             self.next_merge = now + MERGE_INTERVAL;
         }
-        let own = self.unmerged.get(&key).and_then(|writes| writes.iter().find(|(owner, _)| *owner == replica));
-        let (answer, written) = apply(request, own.map(|(_, value)| value).or(self.merged.get(&key)), false)?;
+        let local_write = self.unmerged.get(&key).and_then(|writes| writes.iter().find(|(owner, _)| *owner == replica));
+        let (answer, written) = apply(request, local_write.map(|(_, value)| value).or(self.merged.get(&key)), false)?;
         if let Some(value) = written {
             let writes = self.unmerged.entry(key).or_default();
             writes.retain(|(owner, _)| *owner != replica);
@@ -126,17 +130,17 @@ fn creates_if_missing(request: &Value) -> bool {
     request["create_if_not_exists"] == true
 }
 
-/// The answer to a request about a key that has the value `held`, and the value that it writes.
-fn apply<'r>(request: &'r Value, held: Option<&Value>, creates: bool) -> Option<(Value, Option<&'r Value>)> {
+/// Applies `request` to a key whose value is `current`. Returns the reply and the value to write, if any.
+fn apply<'r>(request: &'r Value, current: Option<&Value>, creates: bool) -> Option<(Value, Option<&'r Value>)> {
     let error = |code: u8, text: String| (json!({"type": "error", "code": code, "text": text}), None);
     let swapped = || (json!({"type": "cas_ok"}), Some(&request["to"]));
-    Some(match (request["type"].as_str()?, held) {
+    Some(match (request["type"].as_str()?, current) {
         ("write", _) => (json!({"type": "write_ok"}), Some(&request["value"])),
         ("read", Some(value)) => (json!({"type": "read_ok", "value": value}), None),
         ("cas", Some(value)) if *value == request["from"] => swapped(),
-        ("cas", Some(value)) => error(22, format!("current value {value} is not {}", request["from"])),
+        ("cas", Some(value)) => error(PRECONDITION_FAILED, format!("current value {value} is not {}", request["from"])),
         ("cas", None) if creates => swapped(),
-        ("read" | "cas", None) => error(20, "key does not exist".to_owned()),
+        ("read" | "cas", None) => error(KEY_DOES_NOT_EXIST, "key does not exist".to_owned()),
         _ => return None,
     })
 }

@@ -7,54 +7,54 @@ use switchyard_base::dist::Distribution;
 use switchyard_base::hint::short;
 use switchyard_history::workload::{Options, Workload};
 
-/// The most nodes of a test.
+/// The maximum number of nodes in a test.
 pub const NODES_MAX: usize = 100;
 const WORKERS_MAX: usize = 10_000;
-/// The most operations that a test may be expected to draw.
+/// The maximum expected number of operations in a test.
 pub(super) const OPERATIONS_MAX: usize = 1_000_000;
 const TIME_MAX: Duration = Duration::from_secs(86_400);
-/// The most faults of one kind that a test may be expected to draw.
+/// The maximum expected number of faults of one kind in a test.
 const FAULTS_MAX: u64 = 10_000;
 
-/// All that decides a run, besides the seed and the nodes' program.
+/// The settings that determine a run, together with the seed and the nodes' program.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Test {
-    /// What the clients ask.
+    /// The workload that the clients run.
     pub workload: Workload,
     /// The names of the nodes.
     pub nodes: Vec<String>,
-    /// The number of workers. Each has at most 1 operation open, always with the same node.
+    /// The number of client workers. Each has at most one pending operation, and always uses the same node.
     pub concurrency: usize,
-    /// How long operations are issued.
+    /// The time during which operations are issued.
     pub time_limit: Duration,
-    /// Operations a second, of all workers together.
+    /// The total number of operations per second, across all workers.
     pub rate: f64,
     /// The mean latency between servers.
     pub latency: Duration,
-    /// How latencies are spread about it.
+    /// The distribution of latencies around their mean.
     pub latency_distribution: Latency,
     /// The kinds of faults.
     pub nemeses: Vec<Nemesis>,
-    /// The mean length of a fault, and of the time between 2 of a kind.
+    /// The mean duration of a fault, and of the gap between two faults of one kind.
     pub nemesis_interval: Duration,
     /// The share of messages that `loss` and `duplicate` affect while they last.
     pub nemesis_probability: f64,
-    /// Of `broadcast`.
+    /// The topology that the `broadcast` workload suggests to the nodes.
     pub topology: Topology,
-    /// How many keys transactions and `kafka` use at a time.
+    /// The number of keys that transactions and `kafka` use at a time.
     pub key_count: usize,
-    /// The most steps of a transaction.
+    /// The maximum number of steps in a transaction.
     pub max_txn_length: usize,
-    /// After so many writes a fresh key takes a key's place.
+    /// The number of writes after which a key is replaced by a fresh one.
     pub max_writes_per_key: u64,
-    /// How long a node may take to answer `init`, or `topology`.
+    /// The time that a node may take to answer `init` or `topology`.
     pub init_timeout: Duration,
     /// The isolation levels and the availability that are demanded.
     pub checks: Options,
-    /// Of a challenge that has them.
+    /// The performance limits, if the test's challenge has any.
     pub thresholds: Option<Thresholds>,
-    /// True when the strict verdict wants a transaction to read what another node has written.
+    /// Whether the strict verdict requires each node to read a value that another node has written.
     pub needs_replication: bool,
 }
 
@@ -64,21 +64,21 @@ pub struct Test {
 pub enum Latency {
     /// Always the mean.
     Constant,
-    /// From 0 to below twice the mean.
+    /// A uniform distribution from 0 to just below twice the mean.
     Uniform,
-    /// Without an upper bound.
+    /// An exponential distribution, with no upper bound.
     Exponential,
 }
 
-/// What the figures of a broadcast must stay below.
+/// Exclusive upper limits on the performance metrics of a broadcast test.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Thresholds {
-    /// Between servers.
+    /// The limit on messages between servers per operation.
     pub messages_per_operation: u64,
-    /// Of the stable latencies.
+    /// The limit on the median stable latency (the time until all reads include a value), in milliseconds.
     pub median_ms: u64,
-    /// Likewise.
+    /// The limit on the maximum stable latency, in milliseconds.
     pub maximum_ms: u64,
 }
 
@@ -99,7 +99,7 @@ impl Latency {
 }
 
 impl Test {
-    /// The test that Maelstrom runs without further options.
+    /// Creates a test with Maelstrom's default options.
     pub fn new(workload: Workload) -> Self {
         Self {
             workload,
@@ -123,12 +123,12 @@ impl Test {
         }
     }
 
-    /// The names that `--node-count` gives.
+    /// Returns the node names that `--node-count` generates.
     pub fn node_names(count: usize) -> Vec<String> {
         (0..count).map(|number| format!("n{number}")).collect()
     }
 
-    /// How long a client waits for an answer.
+    /// Returns the time that a client waits for a reply.
     pub(super) fn client_timeout(&self) -> Duration {
         match self.workload {
             Workload::LinKv => Duration(10 * self.latency.0).max(Duration::SECOND),
@@ -136,20 +136,20 @@ impl Test {
         }
     }
 
-    /// Whether it can be run.
+    /// Checks that the settings are valid.
     ///
     /// # Errors
-    /// The first flag whose value is out of bounds, and what was expected.
+    /// Returns an error if a value is out of bounds, with the first such command-line flag and what was expected.
     pub fn check(&self) -> Result<(), String> {
         let expect = |holds: bool, flag: &str, expected: &str| {
             if holds { Ok(()) } else { Err(format!("--{flag}: expected {expected}")) }
         };
         let is_share = |share: f64| (0.0..=1.0).contains(&share);
         expect((1..=NODES_MAX).contains(&self.nodes.len()), "node-count", &format!("1 to {NODES_MAX} nodes"))?;
-        for (place, name) in self.nodes.iter().enumerate() {
+        for (index, name) in self.nodes.iter().enumerate() {
             let expected = "up to 32 letters, digits, - and _, without a c in front, and not the name of a service";
             expect(is_name(name), "nodes", &format!("{expected}, but found {:?}", short(name)))?;
-            expect(!self.nodes[..place].contains(name), "nodes", &format!("{name} only once"))?;
+            expect(!self.nodes[..index].contains(name), "nodes", &format!("{name} only once"))?;
         }
         expect((1..=WORKERS_MAX).contains(&self.concurrency), "concurrency", &format!("1 to {WORKERS_MAX} workers"))?;
         let has_groups = self.workload != Workload::LinKv || self.concurrency.is_multiple_of(2 * self.nodes.len());
@@ -170,10 +170,10 @@ impl Test {
     }
 }
 
-/// A name is also that of a file, and stands in messages without escapes. Clients have the names that begin with `c`.
+/// Returns whether `name` is a valid node name. It is also used as a file name, and appears unescaped in messages. Names that begin with `c` are reserved for clients.
 fn is_name(name: &str) -> bool {
     (1..=32).contains(&name.len())
-        && name.chars().all(|letter| letter.is_ascii_alphanumeric() || "-_".contains(letter))
+        && name.chars().all(|ch| ch.is_ascii_alphanumeric() || "-_".contains(ch))
         && !name.starts_with('c')
         && !SERVICES.contains(&name)
 }

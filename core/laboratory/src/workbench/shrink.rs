@@ -8,14 +8,14 @@ use crate::shrink::shrink as delta_debug;
 use switchyard_history::Holds;
 use switchyard_history::workload::{Rules, operations};
 
-/// The most trials, and the most messages in all of them; then the smallest run so far is the result.
+/// The limits on the number of trials and on their total messages. Once either is reached, the smallest run so far is the result.
 const TRIALS_MAX: usize = 60;
 const MESSAGES_MAX: usize = 500_000;
 
 /// Runs a script on fresh nodes.
 pub type Trial<'t> = &'t mut dyn FnMut(&Script) -> Run;
 
-/// The smallest run found that is invalid under `rules` for the same kind of reason as `run`. It is `run` itself if that is valid.
+/// Returns the smallest run found that is invalid under `rules` for the same kind of reason as `run`. A valid `run` is returned unchanged.
 pub fn shrink(run: Run, verdict: Verdict, rules: Rules, trial: Trial) -> (Run, Verdict) {
     let Some(reason) = verdict.reason(rules).cloned() else { return (run, verdict) };
     let mut shrinker = Shrinker { run, verdict, reason, rules, trial, trials: 0, messages: 0 };
@@ -43,27 +43,27 @@ impl Shrinker<'_> {
             cited.contains(call) || outcome.is_some_and(|outcome| cited.contains(&outcome))
         };
         let cited: Vec<_> = operations(&self.run.history).into_iter().filter(is_cited).map(|(call, _)| call).collect();
-        let with = |is_kept: &dyn Fn(&usize) -> bool| {
+        let script_with = |is_kept: &dyn Fn(&usize) -> bool| {
             let mut script = self.run.script.clone();
             let mut invocations = self.run.invocations.iter();
             script.calls.retain(|_| invocations.next().is_some_and(is_kept));
             script
         };
-        let guesses = [with(&|call| cited.contains(call)), with(&|call| Some(call) <= cited.last())];
+        let guesses = [script_with(&|call| cited.contains(call)), script_with(&|call| Some(call) <= cited.last())];
         let count = self.run.script.calls.len();
         let _ = guesses.iter().any(|guess| guess.calls.len() < count && self.attempt(guess));
     }
 
     fn remove<T: Clone>(&mut self, list: fn(&mut Script) -> &mut Vec<T>) {
         let mut candidate = self.run.script.clone();
-        let whole = list(&mut candidate).clone();
+        let original = list(&mut candidate).clone();
         let mut tried = Vec::new();
-        delta_debug((0..whole.len()).collect(), &mut |kept: &[usize]| {
-            if self.is_budget_spent() || tried.iter().any(|known| known == kept) {
+        delta_debug((0..original.len()).collect(), &mut |indices: &[usize]| {
+            if self.is_budget_spent() || tried.iter().any(|previous| previous == indices) {
                 return false;
             }
-            tried.push(kept.to_vec());
-            *list(&mut candidate) = kept.iter().map(|place| whole[*place].clone()).collect();
+            tried.push(indices.to_vec());
+            *list(&mut candidate) = indices.iter().map(|index| original[*index].clone()).collect();
             self.attempt(&candidate)
         });
     }
@@ -72,7 +72,7 @@ impl Shrinker<'_> {
         self.trials >= TRIALS_MAX || self.messages >= MESSAGES_MAX
     }
 
-    /// Takes the candidate if it fails for the same kind of reason.
+    /// Adopts `candidate` if it fails for the same kind of reason. Returns whether it was adopted.
     fn attempt(&mut self, candidate: &Script) -> bool {
         let run = (self.trial)(candidate);
         self.trials += 1;
@@ -81,7 +81,7 @@ impl Shrinker<'_> {
             return false;
         }
         let verdict = run.judge();
-        let is_same = verdict.reason(self.rules).is_some_and(|it| it.holds == Holds::No && it.name == self.reason.name);
+        let is_same = verdict.reason(self.rules).is_some_and(|reason| reason.holds == Holds::No && reason.name == self.reason.name);
         if is_same {
             self.run = run;
             self.verdict = verdict;

@@ -1,4 +1,4 @@
-//! The host with nodes that need no process: a broadcast by flooding, without retries.
+//! Tests the workbench with in-memory nodes that broadcast by flooding, without retries.
 
 use super::journal::Delivery;
 use super::{Abort, Challenge, Input, Lag, Nemesis, Nodes, Output, Run, Script, Test, Topology, shrink};
@@ -10,7 +10,7 @@ use switchyard_history::workload::{Process, Rules};
 
 #[derive(Default)]
 struct Flood {
-    /// For each node its neighbours, and the values that it has seen.
+    /// Each node's neighbours and the values that it has seen.
     nodes: BTreeMap<usize, (Vec<Value>, BTreeSet<u64>)>,
     outputs: VecDeque<(Time, usize, Output)>,
 }
@@ -38,8 +38,8 @@ impl Nodes for Flood {
         if let Some(value) = body["message"].as_u64().filter(|value| seen.insert(*value)) {
             neighbours
                 .iter()
-                .filter(|it| *it != src)
-                .for_each(|it| send(it, json!({"type": "gossip", "message": value})));
+                .filter(|neighbour| *neighbour != src)
+                .for_each(|neighbour| send(neighbour, json!({"type": "gossip", "message": value})));
         }
         match kind {
             "gossip" => {}
@@ -62,7 +62,7 @@ fn run(test: &Test) -> Run {
     test.run(&Script::draw(test, 0), &mut Flood::default())
 }
 
-/// A value crosses each link in both directions, but for the 24 by which a node first hears of it.
+/// A value crosses each link in both directions, except the 24 links over which a node first receives it.
 #[test]
 fn the_messages_and_the_latency_of_flooding_follow_from_the_topology() {
     for (topology, links, diameter) in [(Topology::Line, 24, 24), (Topology::Grid, 40, 8), (Topology::Tree(4), 24, 5)] {
@@ -78,7 +78,7 @@ fn the_messages_and_the_latency_of_flooding_follow_from_the_topology() {
 
 #[test]
 fn a_fault_that_loses_a_value_is_named_and_shrinks_to_1_fault_and_1_value() {
-    for (nemesis, words) in [
+    for (nemesis, expected) in [
         (Nemesis::Partition, "cut at"),
         (Nemesis::OneWay, "cut at"),
         (Nemesis::Loss, "lost at"),
@@ -88,7 +88,7 @@ fn a_fault_that_loses_a_value_is_named_and_shrinks_to_1_fault_and_1_value() {
         let large = run(&test);
         let mut trial = |script: &Script| test.run(script, &mut Flood::default());
         let (small, verdict) = shrink(large.clone(), large.judge(), Rules::Strict, &mut trial);
-        assert!(verdict.sentence(Rules::Strict).contains(words), "{nemesis:?}: {:?}", verdict.strict_failure);
+        assert!(verdict.sentence(Rules::Strict).contains(expected), "{nemesis:?}: {:?}", verdict.strict_failure);
         assert_eq!(small.script.size_text(), "1 fault and 1 operation");
         assert_eq!(trial(&Script::parse(&large.script.to_json(), &test).unwrap()).history, large.history);
     }
@@ -104,7 +104,7 @@ fn pauses_delay_messages_and_duplicates_repeat_them_but_neither_loses_any() {
         run.journal
             .messages
             .iter()
-            .any(|it| matches!(it.delivery, Delivery::Arrived(at) if at > it.at + Duration::SECOND))
+            .any(|message| matches!(message.delivery, Delivery::Arrived(at) if at > message.at + Duration::SECOND))
     );
 }
 
@@ -128,13 +128,13 @@ fn every_node_has_the_last_final_read_with_some_seed() {
 
 #[test]
 fn on_a_machine_that_fell_behind_a_late_value_is_unknown() {
-    let judged = |name, host, wait, wait_share_max| {
+    let verdict_with_lag = |name, host_delay_ms, mean_wait_us, wait_share_max| {
         let mut run = run(&Test { time_limit: Duration::from_secs(2), ..challenge(name) });
-        run.lag = Some(Lag { host_delay_max: Duration::from_millis(host), mean_wait: Duration(wait), wait_share_max });
+        run.lag = Some(Lag { host_delay_max: Duration::from_millis(host_delay_ms), mean_wait: Duration(mean_wait_us), wait_share_max });
         run.judge().strict_failure.map(|reason| reason.holds)
     };
-    assert_eq!(judged("3c", 20, 2_000, 0.01), Some(Holds::No));
-    assert_eq!([judged("3c", 2_000, 0, 0.0), judged("3c", 0, 0, 0.5)], [Some(Holds::Unknown); 2]);
-    assert_eq!([judged("3d", 0, 100, 0.0), judged("3d", 0, 2_000, 0.0)], [Some(Holds::No), Some(Holds::Unknown)]);
-    assert_eq!(judged("3b", 2_000, 2_000, 0.5), None);
+    assert_eq!(verdict_with_lag("3c", 20, 2_000, 0.01), Some(Holds::No));
+    assert_eq!([verdict_with_lag("3c", 2_000, 0, 0.0), verdict_with_lag("3c", 0, 0, 0.5)], [Some(Holds::Unknown); 2]);
+    assert_eq!([verdict_with_lag("3d", 0, 100, 0.0), verdict_with_lag("3d", 0, 2_000, 0.0)], [Some(Holds::No), Some(Holds::Unknown)]);
+    assert_eq!(verdict_with_lag("3b", 2_000, 2_000, 0.5), None);
 }

@@ -10,7 +10,7 @@ pub enum Topology {
     Line,
     /// The complete graph.
     Total,
-    /// A tree in which a node has up to so many children.
+    /// A tree with this maximum number of children per node.
     Tree(usize),
 }
 
@@ -26,7 +26,7 @@ impl Topology {
         ("tree4", Self::Tree(4)),
     ];
 
-    /// In the order in which Maelstrom lists them.
+    /// Returns the neighbours of `node` among `count` nodes, in the order in which Maelstrom lists them.
     pub(super) fn neighbours(self, node: usize, count: usize) -> Vec<usize> {
         let candidates = match self {
             Self::Grid => {

@@ -1,4 +1,4 @@
-//! The verdict on a run: what the checkers found, the thresholds of a challenge, and the reason from the journal.
+//! The verdict on a run, from the checkers' findings, a challenge's thresholds and the recorded messages.
 
 use super::carriers::LostValue;
 use super::clients::is_exception;
@@ -8,48 +8,48 @@ use switchyard_base::clock::Time;
 use switchyard_history::Holds;
 use switchyard_history::workload::{Edn, Entry, Failure, Finding, Kind, Latencies, Report, Rules, check, operations};
 
-/// Both verdicts on a run, and its figures.
+/// The lenient and strict verdicts on a run, and its statistics.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Verdict {
-    /// Why it is not valid by Maelstrom's rules, or misses a threshold.
+    /// The reason that the run is not valid under Maelstrom's rules or misses a threshold, if any.
     pub lenient_failure: Option<FailureReason>,
-    /// The same by the strict rules. Invariant: some, if `lenient` is.
+    /// The reason that the run is not valid under the strict rules, if any. Invariant: `Some` if `lenient_failure` is.
     pub strict_failure: Option<FailureReason>,
-    /// What was checked.
+    /// A summary of what was checked.
     pub summary: String,
     /// Sentences about likely mistakes of the node.
     pub hints: Vec<String>,
     /// Sentences with the counts of operations, messages and faults, the latencies, and malformed answers.
     pub facts: Vec<String>,
-    /// The map of `results.edn`.
+    /// The contents of `results.edn`.
     pub results: Edn,
 }
 
-/// Why a run is not valid.
+/// The reason that a run is not valid.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct FailureReason {
-    /// Its kind, such as `lost`.
+    /// The kind of failure, such as `lost`.
     pub name: String,
-    /// Invariant: no or unknown.
+    /// The certainty of the failure. Invariant: `Holds::No` or `Holds::Unknown`.
     pub holds: Holds,
-    /// Without a full stop.
+    /// A description of the failure, without a full stop.
     pub sentence: String,
-    /// The indexes of the entries that show it.
+    /// The indices of the history entries that show the failure.
     pub(super) entries: Vec<usize>,
-    /// When the last of them was made.
+    /// The time of the last entry that shows the failure.
     pub(super) at: Time,
     pub(super) lost_value: Option<LostValue>,
 }
 
 impl Verdict {
-    /// Why the run is not valid under `rules`; none if it is.
+    /// Returns the reason that the run is not valid under `rules`, or `None` if it is valid.
     pub fn reason(&self, rules: Rules) -> Option<&FailureReason> {
         if rules == Rules::Strict { self.strict_failure.as_ref() } else { self.lenient_failure.as_ref() }
     }
 
-    /// The verdict under `rules`, with its reason.
+    /// Formats the verdict under `rules`, with its reason.
     pub fn sentence(&self, rules: Rules) -> String {
         match self.reason(rules) {
             None => format!("Valid: {}.", self.summary),
@@ -66,10 +66,10 @@ impl Run {
         let operations = self.history.iter().filter(|entry| entry.kind == Kind::Invoke).count();
         let messages_per_operation = self.journal.server_message_count() as f64 / operations.max(1) as f64;
         let missed =
-            self.test.thresholds.and_then(|it| it.missed_text(messages_per_operation, report.stable_latencies));
+            self.test.thresholds.and_then(|thresholds| thresholds.missed_text(messages_per_operation, report.stable_latencies));
         let mut parts = vec![("net", self.journal.statistics(operations)), ("exceptions", self.exceptions())];
-        parts.extend(self.test.thresholds.map(|it| ("thresholds", it.result_edn(missed.as_deref()))));
-        let whole = |name: &str, sentence| FailureReason {
+        parts.extend(self.test.thresholds.map(|thresholds| ("thresholds", thresholds.result_edn(missed.as_deref()))));
+        let run_failure = |name: &str, sentence| FailureReason {
             name: name.to_owned(),
             holds: Holds::No,
             sentence,
@@ -77,17 +77,17 @@ impl Run {
             at: self.ended_at,
             lost_value: None,
         };
-        let missed = missed.map(|sentence| whole("threshold", sentence));
+        let missed = missed.map(|sentence| run_failure("threshold", sentence));
         let isolated =
             (self.test.needs_replication && self.test.nodes.len() > 1).then(|| self.isolated_node()).flatten();
         let isolated =
-            isolated.map(|node| whole("not-replicated", format!("{node} never reads what another node has written")));
+            isolated.map(|node| run_failure("not-replicated", format!("{node} never reads what another node has written")));
         let [lenient_failure, strict_failure] =
             [(Rules::Maelstrom, None), (Rules::Strict, isolated)].map(|(rules, isolated)| {
                 let found = report.findings.iter().filter(|finding| finding.rules <= rules);
-                let all = found.map(|finding| self.explain(finding)).chain(missed.clone()).chain(isolated);
+                let reasons = found.map(|finding| self.explain(finding)).chain(missed.clone()).chain(isolated);
                 let mut undecided = None;
-                for reason in all.map(|reason| self.unless_host_was_slow(reason)) {
+                for reason in reasons.map(|reason| self.unless_host_was_slow(reason)) {
                     if reason.holds == Holds::No {
                         return Some(reason);
                     }
@@ -95,8 +95,8 @@ impl Run {
                 }
                 undecided
             });
-        [report.verdict, report.strict] =
-            [&lenient_failure, &strict_failure].map(|it| it.as_ref().map_or(Holds::Yes, |it| it.holds));
+        report.verdict = lenient_failure.as_ref().map_or(Holds::Yes, |reason| reason.holds);
+report.strict = strict_failure.as_ref().map_or(Holds::Yes, |reason| reason.holds);
         let facts = self.facts(&report, operations, messages_per_operation);
         let results = report.results(parts);
         Verdict {
@@ -110,8 +110,8 @@ impl Run {
     }
 
     fn unless_host_was_slow(&self, reason: FailureReason) -> FailureReason {
-        let Some(doubt) = self.timing_caveat(&reason).filter(|_| reason.holds == Holds::No) else { return reason };
-        let sentence = format!("{}. The machine may be the cause: {doubt}", reason.sentence);
+        let Some(caveat) = self.timing_caveat(&reason).filter(|_| reason.holds == Holds::No) else { return reason };
+        let sentence = format!("{}. The machine may be the cause: {caveat}", reason.sentence);
         FailureReason { holds: Holds::Unknown, sentence, ..reason }
     }
 
@@ -125,27 +125,27 @@ impl Run {
     }
 
     fn facts(&self, report: &Report, operations: usize, ratio: f64) -> Vec<String> {
-        let [ok, failed, open] =
-            [Kind::Ok, Kind::Fail, Kind::Info].map(|kind| self.outcomes().filter(|it| it.kind == kind).count());
+        let [ok, failed, unknown] =
+            [Kind::Ok, Kind::Fail, Kind::Info].map(|kind| self.outcomes().filter(|entry| entry.kind == kind).count());
         let operations = count(operations, "operation");
         let messages = count(self.journal.server_message_count(), "message");
         let mut facts = vec![
-            format!("{operations}: {ok} ok, {failed} failed, {open} unknown."),
+            format!("{operations}: {ok} ok, {failed} failed, {unknown} unknown."),
             format!("{messages} between servers, {ratio:.2} per operation."),
         ];
-        let made = self.script.calls.len();
+        let issued = self.script.calls.len();
         let planned = self.planned_count;
-        facts.extend((10 * made < 9 * planned).then(|| {
-            format!("Only {made} of {planned} planned operations were made: the others found no free client.")
+        facts.extend((10 * issued < 9 * planned).then(|| {
+            format!("Only {issued} of {planned} planned operations were made: the others found no free client.")
         }));
-        facts.extend(self.overload_text().map(|how| format!("The machine fell behind: {how}.")));
+        facts.extend(self.overload_text().map(|overload| format!("The machine fell behind: {overload}.")));
         facts.push(self.faults());
         facts.extend(self.latencies());
         facts.extend(report.stable_latencies.map(|Latencies { median, p95, max, .. }| {
             format!("Stable latency: median {median} ms, 95th percentile {p95} ms, maximum {max} ms.")
         }));
-        facts.extend(self.malformed().next().map(|(entry, why)| {
-            format!("{}, the first from {}: {why}.", count(self.malformed().count(), "malformed answer"), entry.node)
+        facts.extend(self.malformed().next().map(|(entry, reason)| {
+            format!("{}, the first from {}: {reason}.", count(self.malformed().count(), "malformed answer"), entry.node)
         }));
         facts
     }
@@ -164,21 +164,21 @@ impl Run {
             let outcome = Some(&self.history[outcome?]).filter(|outcome| outcome.kind == Kind::Ok)?;
             Some(outcome.time - self.history[call].time)
         };
-        let mut all: Vec<_> = operations(&self.history).into_iter().filter_map(latency).collect();
-        all.sort_unstable();
-        let last = all.len().checked_sub(1)?;
-        let [median, p99] = [50, 99].map(|percent| all[(last * percent).div_ceil(100)] as f64 / 1e6);
+        let mut latencies: Vec<_> = operations(&self.history).into_iter().filter_map(latency).collect();
+        latencies.sort_unstable();
+        let last = latencies.len().checked_sub(1)?;
+        let [median, p99] = [50, 99].map(|percent| latencies[(last * percent).div_ceil(100)] as f64 / 1e6);
         Some(format!("Latency of operations: median {median:.1} ms, 99th percentile {p99:.1} ms."))
     }
 
-    /// The nemesis has no node.
+    /// Returns the completions of client operations. Fault entries, which have no node, are excluded.
     fn outcomes(&self) -> impl Iterator<Item = &Entry> {
         self.history.iter().filter(|entry| entry.kind != Kind::Invoke && !entry.node.is_empty())
     }
 
     fn malformed(&self) -> impl Iterator<Item = (&Entry, &str)> {
         self.outcomes().filter_map(|entry| match &entry.error {
-            Some(Failure::Malformed(why)) => Some((entry, why.as_str())),
+            Some(Failure::Malformed(reason)) => Some((entry, reason.as_str())),
             _ => None,
         })
     }
@@ -186,7 +186,7 @@ impl Run {
     fn exceptions(&self) -> Edn {
         let mut classes = BTreeMap::new();
         for entry in self.outcomes() {
-            if let Some(failure) = entry.error.as_ref().filter(|it| is_exception(it, self.test.workload)) {
+            if let Some(failure) = entry.error.as_ref().filter(|failure| is_exception(failure, self.test.workload)) {
                 classes.entry(failure.name()).or_insert((0, entry, failure)).0 += 1;
             }
         }
@@ -200,12 +200,12 @@ impl Run {
 }
 
 impl Thresholds {
-    /// The figures that are not below their thresholds, as a sentence.
+    /// Returns a sentence that lists the metrics which are not below their thresholds, if there are any.
     fn missed_text(self, ratio: f64, latencies: Option<Latencies>) -> Option<String> {
-        let Self { messages_per_operation: most, median_ms, maximum_ms } = self;
+        let Self { messages_per_operation: message_limit, median_ms, maximum_ms } = self;
         let (median, max) = latencies.map_or((0, 0), |latencies| (latencies.median, latencies.max));
         let clauses = [
-            (ratio >= most as f64).then(|| format!("{ratio:.2} messages per operation are not below {most}")),
+            (ratio >= message_limit as f64).then(|| format!("{ratio:.2} messages per operation are not below {message_limit}")),
             (median >= median_ms).then(|| format!("the median latency of {median} ms is not below {median_ms} ms")),
             (max >= maximum_ms).then(|| format!("the maximum latency of {max} ms is not below {maximum_ms} ms")),
         ];

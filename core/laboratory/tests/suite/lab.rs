@@ -1,4 +1,4 @@
-//! The laboratory through `LabInput`: hunts, explorations, futures, files and links.
+//! Tests the laboratory through `LabInput`: random searches, exhaustive explorations, probability estimates, files and links.
 
 use serde_json::Value;
 use switchyard_base::policy::Family as _;
@@ -14,12 +14,12 @@ fn recording(text: &str) -> Recording {
     open(text).recording().unwrap().unwrap()
 }
 
-/// The key of the property that a run violates.
-fn breach(text: &str) -> Option<&'static str> {
+/// Returns the key of the property that a run violates, if any.
+/*>>violated_property*/ fn breach(text: &str) -> Option<&'static str> {
     let recording = recording(text);
-    let broken = recording.broken.as_ref().map(|broken| broken.promise);
+    let violation = recording.broken.as_ref().map(|violation| violation.promise);
     let holds = Judged::new(recording, None).unwrap().story(Language::En).holds;
-    broken.or((holds == Some(false)).then_some("linearizability"))
+    violation.or((holds == Some(false)).then_some("linearizability"))
 }
 
 fn hunt(subject: &LabInput, condition: &str, seeds: u64) -> Option<Counterexample> {
@@ -30,9 +30,8 @@ fn explore(subject: &LabInput) -> Exploration {
     subject.explore(&Limits::default(), &mut |_| true).unwrap()
 }
 
-/// Each broken rule with the length of its published schedule, the property that is violated, and the first seed that shows it.
-/// The seeds are the same on every host.
-const RULES: [(&str, usize, &str, u64); 9] = [
+/// The built-ins with an injected bug, each with the length of its published schedule, the violated property, and the first seed that shows it. The seeds are the same on every host.
+/*>>INJECTED_BUGS*/ const RULES: [(&str, usize, &str, u64); 9] = [
     ("raft-commit-old-term", 26, "leader_completeness", 2_648),
     ("raft-no-consistency-check", 7, "log_matching", 0),
     ("raft-duplicate-vote-counted", 10, "election_safety", 18),
@@ -45,27 +44,27 @@ const RULES: [(&str, usize, &str, u64); 9] = [
 ];
 
 #[test]
-fn the_hunter_finds_each_broken_rule_and_shrinks_it_to_no_more_steps_than_its_published_schedule() {
-    for (name, steps, promise, seed) in RULES {
+fn hunt_finds_each_injected_bug_and_shrinks_it_to_at_most_the_published_length() {
+    for (name, steps, property, seed) in RULES {
         let text = open(name).about().text;
         let (setting, _) = text.split_once("  steps:").unwrap();
-        let catch = hunt(&open(setting), "a property is violated", 5_000).unwrap();
-        assert_eq!(catch.seed, seed, "{name}");
+        let counterexample = hunt(&open(setting), "a property is violated", 5_000).unwrap();
+        assert_eq!(counterexample.seed, seed, "{name}");
         // Shrinking can end in a local minimum, so the next two counterexamples count too.
         let next = |after: u64| open(setting).hunt("", after + 1..5_000, &mut |_| true).unwrap().unwrap();
-        let best = (0..2).fold(catch.clone(), |last, _| if last.steps <= steps { last } else { next(last.seed) });
+        let best = (0..2).fold(counterexample.clone(), |last, _| if last.steps <= steps { last } else { next(last.seed) });
         assert!(best.steps <= steps, "{name}: {best:?}");
-        assert_eq!([breach(&catch.link), breach(name)], [Some(promise); 2], "{name}");
-        assert_eq!(catch.storyboard.len(), catch.steps + 1);
+        assert_eq!([breach(&counterexample.link), breach(name)], [Some(property); 2], "{name}");
+        assert_eq!(counterexample.storyboard.len(), counterexample.steps + 1);
         let protocol = name.split('-').next().unwrap();
-        let sound = LabInput::open_with(&catch.text, &[(&format!("schedule.control.{protocol}.mistake"), "none")]);
-        let sound = Judged::new(sound.unwrap().recording().unwrap().unwrap(), None).unwrap();
-        assert_ne!(sound.story(Language::En).holds, Some(false), "{name}");
+        let fixed = LabInput::open_with(&counterexample.text, &[(&format!("schedule.control.{protocol}.mistake"), "none")]);
+        let fixed = Judged::new(fixed.unwrap().recording().unwrap().unwrap(), None).unwrap();
+        assert_ne!(fixed.story(Language::En).holds, Some(false), "{name}");
     }
 }
 
 #[test]
-fn the_mistakes_that_only_have_keys_in_paxos_are_found_from_the_defaults_and_named() {
+fn hunt_finds_and_names_paxos_bugs_from_default_settings() {
     for (protocol, mistake, state) in
         [("paxos", "any_value", ", accepted 1."), ("multi_paxos", "holes_ignored", ", ballot 1.")]
     {
@@ -89,14 +88,14 @@ fn the_storyboard_of_a_scenario_shows_ballots_and_logs() {
 }
 
 #[test]
-fn the_released_names_of_the_default_condition_are_read() {
+fn default_condition_accepts_its_earlier_wordings() {
     for (name, condition) in [("zab-no-trunc", "a promise is broken"), ("dynamo", "the promise is broken")] {
         assert_eq!(open(name).hunt(condition, 0..0, &mut |_| true), Ok(None));
     }
 }
 
 #[test]
-fn sound_protocols_keep_their_promises_in_any_order() {
+fn correct_protocols_stay_safe_under_random_interleavings() {
     let plain = Consensus::TABLE[1..].iter().map(|entry| entry.key).filter(|key| *key != "zab");
     let others = ["{zab: {reads: log, snapshot_entries: 2}}", "{raft: {reads: lease, snapshot_entries: 2}}"];
     for control in plain.chain(others) {
@@ -108,10 +107,10 @@ fn sound_protocols_keep_their_promises_in_any_order() {
 
 #[test]
 fn zookeepers_local_reads_are_stale() {
-    let catch = hunt(&open("{version: 1, schedule: {control: zab}}"), "a read was stale", 2_000).unwrap();
-    assert_eq!(breach(&catch.text), Some("linearizability"));
-    assert!(catch.storyboard.last().unwrap().en.contains("does not guarantee a fresh value"), "{catch:?}");
-    assert_eq!(hunt(&open("{version: 1, schedule: {control: zab}}"), "", catch.seed + 1), None);
+    let counterexample = hunt(&open("{version: 1, schedule: {control: zab}}"), "a read was stale", 2_000).unwrap();
+    assert_eq!(breach(&counterexample.text), Some("linearizability"));
+    assert!(counterexample.storyboard.last().unwrap().en.contains("does not guarantee a fresh value"), "{counterexample:?}");
+    assert_eq!(hunt(&open("{version: 1, schedule: {control: zab}}"), "", counterexample.seed + 1), None);
 }
 
 #[test]
@@ -124,41 +123,41 @@ fn rafts_lease_ends_before_another_replica_campaigns() {
 }
 
 #[test]
-fn later_seeds_vary_the_parameters_that_are_not_named_and_the_storyboard_says_which() {
-    let with = |sets: &[(&str, &str)]| {
-        LabInput::open_with("{version: 1, schedule: {control: {raft: {mistake: vote_counted_twice}}}}", sets).unwrap()
+fn hunt_varies_unnamed_parameters_on_later_seeds_and_reports_them() {
+    let open_with = |overrides: &[(&str, &str)]| {
+        LabInput::open_with("{version: 1, schedule: {control: {raft: {mistake: vote_counted_twice}}}}", overrides).unwrap()
     };
-    let later = |subject: LabInput, end| subject.hunt("", 3_000..end, &mut |_| true).unwrap();
-    let catch = later(with(&[]), 4_000).unwrap();
-    let verdict = &catch.storyboard.last().unwrap().en;
-    assert!(verdict.contains("vote_counted_twice (What if"), "{catch:?}");
-    assert!(verdict.contains("has set nodes: "), "{catch:?}");
-    assert!(catch.storyboard.iter().any(|line| line.en.contains(": leader, term 1, log ")), "{catch:?}");
-    assert_eq!(later(with(&[]).as_given(), catch.seed + 1), None);
-    assert_eq!(later(with(&[("schedule.control.raft.nodes", "3")]), catch.seed + 1), None);
+    let hunt_later_seeds = |subject: LabInput, end| subject.hunt("", 3_000..end, &mut |_| true).unwrap();
+    let counterexample = hunt_later_seeds(open_with(&[]), 4_000).unwrap();
+    let verdict = &counterexample.storyboard.last().unwrap().en;
+    assert!(verdict.contains("vote_counted_twice (What if"), "{counterexample:?}");
+    assert!(verdict.contains("has set nodes: "), "{counterexample:?}");
+    assert!(counterexample.storyboard.iter().any(|line| line.en.contains(": leader, term 1, log ")), "{counterexample:?}");
+    assert_eq!(hunt_later_seeds(open_with(&[]).as_given(), counterexample.seed + 1), None);
+    assert_eq!(hunt_later_seeds(open_with(&[("schedule.control.raft.nodes", "3")]), counterexample.seed + 1), None);
 }
 
 #[test]
-fn a_storm_keeps_clocks_within_the_allowance_and_a_script_that_does_not_is_told() {
-    let with = |script: &str| {
+fn clock_drift_beyond_the_allowance_is_reported_and_never_generated() {
+    let open_with = |script: &str| {
         open(&format!("{{version: 1, until: 2s, control: primary_backup, nodes: [], script: [{script}]}}"))
     };
     let drift = "{at: 0s, drift: {node: n1, rate: 0.5}}, {at: 1s, partition: [[n1], [n2, n3]]}";
-    let verdict = hunt(&with(drift), "", 20).unwrap().storyboard.pop().unwrap().en;
+    let verdict = hunt(&open_with(drift), "", 20).unwrap().storyboard.pop().unwrap().en;
     assert!(verdict.contains("two leaders hold a lease"), "{verdict}");
     assert!(verdict.contains("leaves the protocol's"), "{verdict}");
-    assert_eq!(hunt(&with("{at: 1s, partition: [[n1], [n2, n3]]}"), "", 40), None);
+    assert_eq!(hunt(&open_with("{at: 1s, partition: [[n1], [n2, n3]]}"), "", 40), None);
 }
 
 #[test]
 fn eventual_consistency_is_judged_on_replicas_that_have_settled() {
-    let story = |sets| {
-        let recording = LabInput::open_with("eventual", sets).unwrap().recording().unwrap().unwrap();
+    let caption = |overrides| {
+        let recording = LabInput::open_with("eventual", overrides).unwrap().recording().unwrap().unwrap();
         Judged::new(recording, None).unwrap().story(Language::En)
     };
-    assert_eq!(story(&[]).holds, Some(true));
-    assert_eq!(&*story(&[]).headline, "Eventually consistent.");
-    assert_eq!(story(&[("store.script", "[{at: 60ms, isolate: n3}]"), ("until", "1s")]).holds, None);
+    assert_eq!(caption(&[]).holds, Some(true));
+    assert_eq!(&*caption(&[]).headline, "Eventually consistent.");
+    assert_eq!(caption(&[("store.script", "[{at: 60ms, isolate: n3}]"), ("until", "1s")]).holds, None);
 }
 
 #[test]
@@ -169,32 +168,32 @@ fn the_hunter_finds_the_faults_under_which_raft_makes_no_progress_and_none_with_
     ];
     for (name, remedy) in remedies {
         let condition = open(name).about().conditions.remove(0).en;
-        let catch = hunt(&open(name), &condition, 100).unwrap();
-        assert!(catch.steps <= 3, "{name}: {catch:?}");
-        assert!(catch.on_playground, "{name}: {catch:?}");
-        assert_eq!(hunt(&LabInput::open_with(name, remedy).unwrap(), &condition, catch.seed + 10), None, "{name}");
+        let counterexample = hunt(&open(name), &condition, 100).unwrap();
+        assert!(counterexample.steps <= 3, "{name}: {counterexample:?}");
+        assert!(counterexample.on_playground, "{name}: {counterexample:?}");
+        assert_eq!(hunt(&LabInput::open_with(name, remedy).unwrap(), &condition, counterexample.seed + 10), None, "{name}");
     }
 }
 
 #[test]
-fn quorums_that_meet_are_not_linearizable_without_the_write_back() {
-    let catch = hunt(&open("dynamo"), "not linearizable", 2_000).unwrap();
-    assert_eq!(catch.steps, 3);
-    assert_eq!(breach(&catch.link), Some("linearizability"));
+fn overlapping_quorums_are_not_linearizable_without_write_back() {
+    let counterexample = hunt(&open("dynamo"), "not linearizable", 2_000).unwrap();
+    assert_eq!(counterexample.steps, 3);
+    assert_eq!(breach(&counterexample.link), Some("linearizability"));
     assert_eq!(breach("dynamo"), None);
     assert_eq!(hunt(&open("dynamo-write-back"), "not linearizable", 300), None);
 }
 
 #[test]
-fn a_sentence_about_a_figure_is_hunted_in_the_scheduler() {
-    let calm = "{version: 1, until: 20s, nodes: [{count: 2}], policies: {balance: round_robin},
+fn hunt_accepts_a_metric_predicate_for_a_scheduler_scenario() {
+    let light_load = "{version: 1, until: 20s, nodes: [{count: 2}], policies: {balance: round_robin},
         workload: [{arrivals: {deterministic: {every: 200ms}}, service: {fixed: 100ms}}]}";
-    let catch = hunt(&open(calm), "p99 above 2 s", 200).unwrap();
-    assert!(catch.steps >= 1, "{catch:?}");
-    assert!(catch.steps < catch.steps_before, "{catch:?}");
+    let counterexample = hunt(&open(light_load), "p99 above 2 s", 200).unwrap();
+    assert!(counterexample.steps >= 1, "{counterexample:?}");
+    assert!(counterexample.steps < counterexample.steps_before, "{counterexample:?}");
     let mut world =
-        switchyard_world::world::World::new(&switchyard_session::link::decode(&catch.link).unwrap().scenario).unwrap();
-    world.run(switchyard_session::link::decode(&catch.link).unwrap().at, &mut ());
+        switchyard_world::world::World::new(&switchyard_session::link::decode(&counterexample.link).unwrap().scenario).unwrap();
+    world.run(switchyard_session::link::decode(&counterexample.link).unwrap().at, &mut ());
     assert!(switchyard_world::expect::figure(&world.view(), "all.response.p99") > Some(2.0));
 }
 
@@ -213,7 +212,7 @@ fn the_textbooks_models_have_the_states_that_other_checkers_count() {
     }
     let paxos = explore(&open("paxos-two-clients"));
     assert!(paxos.states == 16_668, "{paxos:?}");
-    assert!(paxos.properties.iter().all(|it| it.holds == Some(true)), "{paxos:?}");
+    assert!(paxos.properties.iter().all(|outcome| outcome.holds == Some(true)), "{paxos:?}");
     let hasty = explore(&open("two-phase-commit-hasty")).properties.remove(0);
     assert_eq!(hasty.holds, Some(false));
     assert_eq!(breach(&hasty.text.unwrap()), Some("consistent"));
@@ -225,17 +224,17 @@ fn every_order_of_one_campaign_is_visited_in_each_protocol() {
         let text = format!("{{version: 1, schedule: {{control: {{{key}: {{nodes: 2}}}}, at_most: {{campaigns: 1}}}}}}");
         let text = if key == "primary_backup" { text.replace("nodes: 2", "") } else { text };
         let found = explore(&open(&text));
-        let mut promises = found.properties.iter().filter(|outcome| outcome.expect == "always");
+        let mut invariants = found.properties.iter().filter(|outcome| outcome.expect == "always");
         assert!(found.complete, "{key}: {found:?}");
         assert!(found.states > 2, "{key}: {found:?}");
-        assert!(promises.all(|it| it.holds == Some(true)), "{key}: {found:?}");
+        assert!(invariants.all(|outcome| outcome.holds == Some(true)), "{key}: {found:?}");
     }
 }
 
 #[test]
 fn the_shortest_counterexample_opens_as_a_run() {
-    let sets = [("schedule.control.raft.mistake", "vote_twice")];
-    let safety = explore(&LabInput::open_with("raft-two-campaigns", &sets).unwrap()).properties.remove(0);
+    let overrides = [("schedule.control.raft.mistake", "vote_twice")];
+    let safety = explore(&LabInput::open_with("raft-two-campaigns", &overrides).unwrap()).properties.remove(0);
     // Two campaigns, and a request and a vote for each.
     assert_eq!(safety.holds, Some(false));
     assert_eq!(safety.steps, 6);
@@ -244,24 +243,24 @@ fn the_shortest_counterexample_opens_as_a_run() {
 
 #[test]
 fn a_split_vote_refutes_that_a_leader_is_eventually_elected() {
-    let with = |campaigns| {
-        let sets = [
+    let elects_leader = |campaigns| {
+        let overrides = [
             ("schedule.eventually", "[1 leader]"),
             ("schedule.at_most", campaigns),
             ("schedule.control.raft.nodes", "2"),
         ];
-        let found = explore(&LabInput::open_with("raft-two-campaigns", &sets).unwrap());
+        let found = explore(&LabInput::open_with("raft-two-campaigns", &overrides).unwrap());
         found.properties.into_iter().find(|outcome| outcome.expect == "eventually").unwrap().holds
     };
-    assert_eq!([with("{campaigns: 1}"), with("{campaigns: 2}")], [Some(true), Some(false)]);
+    assert_eq!([elects_leader("{campaigns: 1}"), elects_leader("{campaigns: 2}")], [Some(true), Some(false)]);
 }
 
 #[test]
-fn futures_are_open_before_the_fault_and_bound_after_it() {
+fn estimated_probability_is_low_before_the_fault_and_high_after_it() {
     let text = "{version: 1, until: 5s, control: raft, nodes: [], script: [{at: 2s, crash: leader}]}";
     let (curve, _) = open(text).futures("time > 2s and on leader change", 10).unwrap();
-    let (before, after): (Vec<_>, Vec<_>) = curve.iter().partition(|chance| chance.at < 2_000_000);
-    assert!(before.iter().all(|chance| chance.hits == 0), "{curve:?}");
+    let (before, after): (Vec<_>, Vec<_>) = curve.iter().partition(|estimate| estimate.at < 2_000_000);
+    assert!(before.iter().all(|estimate| estimate.hits == 0), "{curve:?}");
     assert!(before.len() > 10, "{curve:?}");
     assert!(after[0].hits >= 8, "{curve:?}");
     assert!(after[0].causes[0].en == "2s: leader crashes.", "{curve:?}");
@@ -273,10 +272,10 @@ fn futures_are_open_before_the_fault_and_bound_after_it() {
 }
 
 #[test]
-fn futures_of_one_past_differ() {
+fn continuations_of_one_state_have_different_outcomes() {
     let tasks = "{version: 1, nodes: [{}], workload: [{arrivals: {poisson: {rate: 1}}, service: {exponential: {mean: 1s}}, limit: 200}]}";
     let (curve, _) = open(tasks).futures("queue of w1 > 5", 40).unwrap();
-    assert!(curve.iter().any(|chance| (1..40).contains(&chance.hits)), "{curve:?}");
+    assert!(curve.iter().any(|estimate| (1..40).contains(&estimate.hits)), "{curve:?}");
 }
 
 #[test]
@@ -287,13 +286,13 @@ fn every_built_in_opens_in_both_languages_and_comes_back_from_its_link() {
         assert!(!about.summary.en.is_empty(), "{name}");
         assert!(!about.summary.zh.is_ascii(), "{name}");
         assert!(switchyard_session::builtin::scenario(name).is_none(), "the playground has a {name}, too");
-        let Some(shown) = open(name).recording().unwrap() else { continue };
-        assert!(shown.facts.iter().all(|fact| !fact.en.contains("cannot be taken")), "{name}: {:?}", shown.facts);
-        assert_eq!(recording(&format!("https://example.org/lab/#{}", about.link.unwrap())), shown, "{name}");
+        let Some(original) = open(name).recording().unwrap() else { continue };
+        assert!(original.facts.iter().all(|fact| !fact.en.contains("cannot be taken")), "{name}: {:?}", original.facts);
+        assert_eq!(recording(&format!("https://example.org/lab/#{}", about.link.unwrap())), original, "{name}");
     }
 }
 
-/// Links of this format open for ever.
+/// Links in this format must remain readable by all future versions.
 #[test]
 fn a_link_of_format_x1_opens() {
     let link = "#x1.eNpVjEEKwzAMBL-iB_jSlFz8lVKCKotU2JaDrbbQ4L9X116WgZ3d8819SNMIlwCDnpxehSOc1NR6K05ffHhqSzwirAGqDMPsDrVaxTakzGlOXxsfrtwI64GyK6hfGpbsALqAXgN8uhj_F-t9zh926i3n";
@@ -301,9 +300,9 @@ fn a_link_of_format_x1_opens() {
 }
 
 #[test]
-fn what_is_wrong_is_said_with_its_place() {
+fn input_errors_include_the_problem_and_its_location() {
     let schedule = |rest: &str| format!("version: 1\nschedule:\n  control: raft\n  {rest}");
-    for (text, said) in [
+    for (text, expected) in [
         (schedule("steps: [campain n1]"), "line 4"),
         (schedule("steps: [campaign n0]"), "expected a replica such as n1"),
         (schedule("steps: [campaign n1, deliver Vote n1 n2]"), "schedule.steps.1"),
@@ -317,7 +316,7 @@ fn what_is_wrong_is_said_with_its_place() {
         ("x1.eJw".to_owned(), "cut or changed"),
     ] {
         let error = LabInput::open(&text).unwrap_err();
-        assert!(error.contains(said), "{text}: {error}");
+        assert!(error.contains(expected), "{text}: {error}");
     }
     let error = open("raft-two-campaigns").hunt("two leaders in one trem", 0..1, &mut |_| true).unwrap_err();
     assert!(error.contains("two leaders in one term"), "{error}");
@@ -335,9 +334,9 @@ fn a_trace_for_etcds_specification_receives_only_what_was_sent() {
         names[2..7],
         ["InitState", "BecomeCandidate", "SendRequestVoteResponse", "Ready", "ReceiveRequestVoteResponse"]
     );
-    for (place, event) in events.iter().enumerate().filter(|(place, _)| names[*place].starts_with("Receive")) {
-        let sent = names[place].replace("Receive", "Send");
-        assert!(events[..place].iter().any(|it| it["name"] == sent && it["msg"] == event["msg"]), "{event}");
+    for (index, event) in events.iter().enumerate().filter(|(index, _)| names[*index].starts_with("Receive")) {
+        let sent = names[index].replace("Receive", "Send");
+        assert!(events[..index].iter().any(|earlier| earlier["name"] == sent && earlier["msg"] == event["msg"]), "{event}");
         assert_eq!(event["nid"], event["msg"]["to"]);
     }
     assert!(["BecomeLeader", "Replicate", "Commit"].iter().all(|name| names.contains(name)));

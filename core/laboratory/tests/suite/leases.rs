@@ -3,7 +3,7 @@
 use switchyard_diagram::{Judged, Language};
 use switchyard_laboratory::{Exploration, LabInput, Limits};
 
-/// With the default lease of 120 ms and timeout of 150 ms, Raft allows a drift of one ninth.
+/// Raft with lease reads. The default lease of 120 ms and timeout of 150 ms allow a drift of one ninth.
 const RAFT: &str = "{raft: {reads: lease}}";
 const ELECTION: &str = "campaign n1, talk n1 n2 n3";
 
@@ -58,18 +58,18 @@ fn consecutive_waits_add_up_and_concurrent_ones_do_not() {
 
 #[test]
 fn exploring_finds_a_stale_read_exactly_when_clocks_drift_too_far() {
-    let with = |drift| explore(schedule(RAFT, ELECTION, &format!("campaigns: 1, timers: 1, drift: {drift}")));
-    assert!(with(0.11).complete);
-    assert!(is_violated(&counterexample(with(0.12)).unwrap()));
+    let explore_with = |drift| explore(schedule(RAFT, ELECTION, &format!("campaigns: 1, timers: 1, drift: {drift}")));
+    assert!(explore_with(0.11).complete);
+    assert!(is_violated(&counterexample(explore_with(0.12)).unwrap()));
 }
 
 #[test]
 fn exploring_finds_a_primary_that_ignores_drift() {
     let steps = "heartbeat n1, talk n1 n3, heartbeat n1, heartbeat n2, talk n1 n2 n3, timer n3 1, \
         heartbeat n1, talk n1 n2 n3, heartbeat n1, talk n1 n2 n3";
-    let with = |control| explore(schedule(control, steps, "campaigns: 2, timers: 2, drift: 0.05"));
-    assert!(with("primary_backup").complete);
-    assert!(is_violated(&counterexample(with("{primary_backup: {mistake: slow_clock}}")).unwrap()));
+    let explore_with = |control| explore(schedule(control, steps, "campaigns: 2, timers: 2, drift: 0.05"));
+    assert!(explore_with("primary_backup").complete);
+    assert!(is_violated(&counterexample(explore_with("{primary_backup: {mistake: slow_clock}}")).unwrap()));
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The crate through its public interface, a module for each subject.
+//! Tests of the crate's public interface, with one module per topic.
 
 #![allow(clippy::unwrap_used)]
 

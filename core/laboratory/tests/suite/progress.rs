@@ -1,4 +1,4 @@
-//! A healthy system finishes its work, and a run that does not says why.
+//! Tests that a healthy system finishes its work, and that a run with unfinished work reports the cause.
 
 mod causes;
 mod finishing;
@@ -23,7 +23,7 @@ fn run(text: &str) -> World {
     run_into(text, &mut ())
 }
 
-fn page(text: &str) -> String {
+/*>>summary_text*/ fn page(text: &str) -> String {
     let scenario = parse(text);
     let world = run(text);
     let view = world.view();

@@ -110,6 +110,6 @@ impl Line {
     }
 }
 
-fn number(id: ReplicaId) -> String {
+/*>>etcd_node_id*/ fn number(id: ReplicaId) -> String {
     (id.index() + 1).to_string()
 }

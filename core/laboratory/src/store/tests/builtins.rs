@@ -1,11 +1,11 @@
-//! Each built-in shows what its summary says.
+//! Tests that each built-in store experiment behaves as its summary describes.
 
 use super::{BUILTINS, answers, judged, marks, shown, tells, verdict};
 use switchyard_diagram::{Judged, Language, Options};
 use switchyard_history::Holds::{No, Yes};
 
 #[test]
-fn each_model_keeps_its_promise_and_breaks_a_stronger_one() {
+fn each_level_meets_its_guarantee_and_violates_a_stronger_one() {
     for (name, stronger) in [
         ("sequential", "linearizable"),
         ("causal", "sequential"),
@@ -32,7 +32,7 @@ fn a_log_keeps_compare_and_set_and_transactions_linearizable() {
     let plain = shown("linearizable");
     let transactions = shown("transactions");
     assert_eq!([verdict(&plain), verdict(&transactions)], [Yes, Yes]);
-    assert!(["true", "false"].iter().all(|answer| answers(&plain, "cas").iter().any(|given| given == answer)));
+    assert!(["true", "false"].iter().all(|answer| answers(&plain, "cas").iter().any(|actual| actual == answer)));
     assert_eq!(marks(&transactions, "leads").len(), 2);
 }
 
@@ -67,11 +67,11 @@ fn a_sloppy_quorum_reads_stale_until_the_hints_are_handed_over() {
 
 #[test]
 fn two_clients_write_under_a_lock_unless_the_resource_checks_tokens() {
-    let trusting = shown("lock-without-fencing");
+    let unfenced = shown("lock-without-fencing");
     let fenced = shown("lock-with-fencing");
-    assert_eq!(marks(&trusting, "takes"), ["resource takes token 3 of B", "resource takes the old token 2 of A"]);
-    assert_eq!(verdict(&trusting), No);
-    assert_eq!(&trusting.broken, &None);
+    assert_eq!(marks(&unfenced, "takes"), ["resource takes token 3 of B", "resource takes the old token 2 of A"]);
+    assert_eq!(verdict(&unfenced), No);
+    assert_eq!(&unfenced.broken, &None);
     assert_eq!(marks(&fenced, " of ")[1..], ["resource takes token 3 of B", "resource refuses token 2 of A"]);
     assert_eq!(verdict(&fenced), Yes);
     assert_eq!(answers(&fenced, "write"), vec!["nil".to_owned(), "?".to_owned()]);
@@ -79,9 +79,9 @@ fn two_clients_write_under_a_lock_unless_the_resource_checks_tokens() {
 
 #[test]
 fn a_late_release_frees_the_lock_of_the_next_holder() {
-    let broken = shown("lock-released-by-another").broken.unwrap();
-    assert_eq!(broken.promise, "mutual_exclusion");
-    assert_eq!(broken.text.en, "B and C hold the lock at the same time, with valid leases.");
+    let violation = shown("lock-released-by-another").broken.unwrap();
+    assert_eq!(violation.promise, "mutual_exclusion");
+    assert_eq!(violation.text.en, "B and C hold the lock at the same time, with valid leases.");
 }
 
 #[test]
@@ -104,8 +104,8 @@ fn the_permit_of_a_crashed_client_passes_on() {
 
 #[test]
 fn all_arrive_at_a_barrier_before_any_passes() {
-    let words: String = marks(&shown("barrier"), "barrier").iter().map(|mark| &mark[2..3]).collect();
-    assert_eq!(words, "aaapppaaappp");
+    let initials: String = marks(&shown("barrier"), "barrier").iter().map(|mark| &mark[2..3]).collect();
+    assert_eq!(initials, "aaapppaaappp");
 }
 
 #[test]
@@ -121,7 +121,7 @@ fn a_queue_gives_each_item_once() {
 fn a_paused_watcher_skips_versions_and_ends_with_the_last() {
     let run = shown("configuration");
     let versions =
-        |client| marks(&run, "version").iter().filter(|it| it.starts_with(client)).map(|it| &it[15..]).collect();
+        |client| marks(&run, "version").iter().filter(|mark| mark.starts_with(client)).map(|mark| &mark[15..]).collect();
     assert_eq!(verdict(&run), Yes);
     assert_eq!(['B', 'C'].map::<_, String>(versions), ["1234", "14"].map(String::from));
 }
@@ -132,19 +132,19 @@ fn recordings_repeat_and_are_in_the_order_of_time() {
         let run = shown(name);
         assert_eq!(run, shown(name), "{name}");
         assert!(run.marks.is_sorted_by_key(|mark| mark.at), "{name}");
-        assert!(run.messages.is_sorted_by_key(|it| it.sent), "{name}");
-        assert!(run.messages.iter().all(|it| it.arrived.is_none_or(|at| at > it.sent) && it.to < run.lanes.len()));
+        assert!(run.messages.is_sorted_by_key(|message| message.sent), "{name}");
+        assert!(run.messages.iter().all(|message| message.arrived.is_none_or(|at| at > message.sent) && message.to < run.lanes.len()));
         assert!(run.messages.iter().all(|message| message.label != "KeepAlive"), "{name}");
     }
 }
 
 #[test]
-fn each_is_drawn_with_the_expected_verdict() {
-    let broken = BUILTINS.iter().map(|builtin| builtin.0).filter(|name| {
+fn each_builtin_is_drawn_with_the_expected_verdict() {
+    let violating = BUILTINS.iter().map(|builtin| builtin.0).filter(|name| {
         let judged = Judged::new(shown(name), None).unwrap();
         assert!(judged.draw(&Options { view: judged.views()[0], ..Options::default() }).stops.len() > 3, "{name}");
         judged.story(Language::En).holds == Some(false)
     });
     let expected = "last-writer-wins sloppy-quorum busy-register lock-without-fencing lock-released-by-another election-two-leaders";
-    assert_eq!(broken.collect::<Vec<_>>().join(" "), expected);
+    assert_eq!(violating.collect::<Vec<_>>().join(" "), expected);
 }

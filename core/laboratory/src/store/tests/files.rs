@@ -1,19 +1,19 @@
-//! Reading, writing, errors and bounds.
+//! Tests of a store's serialisation, validation errors and run limits.
 
 use super::{BUILTINS, Store, builtin, from_text, store, tells};
 
 #[test]
-fn what_is_written_reads_back_and_has_no_defaults() {
+fn store_round_trips_and_omits_defaults() {
     for (name, ..) in BUILTINS {
         let store = builtin(name).store;
         assert_eq!(from_text::<Store>(&serde_json::to_string(&store).unwrap()).unwrap(), store, "{name}");
     }
-    let spelled = store("{until: 10s, consistency: linearizable, clients: {count: 3, timeout: 500ms}, script: []}");
-    assert_eq!(serde_json::to_string(&spelled).unwrap(), "{}");
+    let explicit_defaults = store("{until: 10s, consistency: linearizable, clients: {count: 3, timeout: 500ms}, script: []}");
+    assert_eq!(serde_json::to_string(&explicit_defaults).unwrap(), "{}");
 }
 
 #[test]
-fn a_bad_value_is_told_with_its_path() {
+fn invalid_value_is_reported_with_its_path() {
     for (text, expected) in [
         ("until: 1h", "until: expected 1ms to 600s, not 3600s"),
         ("clients: {count: 0}", "clients.count: expected 1 to 16, not 0"),

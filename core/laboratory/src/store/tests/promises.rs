@@ -1,4 +1,4 @@
-//! Guarantees hold under faults on every protocol, and each needs its mechanism.
+//! Tests that the store's guarantees hold under faults on every protocol, and fail without their mechanisms.
 
 use super::{Store, answers, hunt, marks, store, tells, verdict};
 use crate::store::Level;
@@ -6,27 +6,27 @@ use crate::store::condition::Condition;
 use std::ops::Range;
 use switchyard_history::Holds;
 
-const CONTROLS: [&str; 7] = ["none", "raft", "paxos", "multi_paxos", "zab", "{vr: {disk: true}}", "primary_backup"];
+/*>>PROTOCOLS*/ const CONTROLS: [&str; 7] = ["none", "raft", "paxos", "multi_paxos", "zab", "{vr: {disk: true}}", "primary_backup"];
 
-fn on(control: &str, rest: &str) -> Store {
+/*>>store_with_protocol*/ fn on(control: &str, rest: &str) -> Store {
     store(&format!("{{control: {control}, {rest}}}"))
 }
 
-fn assert_kept(store: &Store, seeds: Range<u64>) {
+/*>>assert_guarantee_holds*/ fn assert_kept(store: &Store, seeds: Range<u64>) {
     for seed in seeds {
-        let caught =
+        let counterexample =
             store.counterexample(seed, Condition::Guarantee).map(|store| serde_json::to_string(&store).unwrap());
-        assert_eq!(caught, None, "seed {seed}");
+        assert_eq!(counterexample, None, "seed {seed}");
     }
 }
 
 #[test]
-fn each_model_keeps_its_promise_under_faults_on_every_protocol() {
-    for (control, round) in CONTROLS.into_iter().zip(0..) {
-        for (consistency, place) in Level::ALL.into_iter().zip(0..) {
+fn each_level_holds_under_faults_on_every_protocol() {
+    for (control, protocol_index) in CONTROLS.into_iter().zip(0..) {
+        for (consistency, level_index) in Level::ALL.into_iter().zip(0..) {
             let base = on(control, "clients: {operations: 20, keys: {count: 2, skew: 1}, timeout: 200ms}");
-            let first = (round * 10 + place) * 1_000;
-            assert_kept(&Store { consistency, ..base }, first..first + 3);
+            let first_seed = (protocol_index * 10 + level_index) * 1_000;
+            assert_kept(&Store { consistency, ..base }, first_seed..first_seed + 3);
         }
     }
 }
@@ -57,11 +57,11 @@ fn each_weaker_model_is_caught_breaking_linearizability() {
 }
 
 #[test]
-fn each_promise_is_broken_by_a_store_that_does_nothing_for_it() {
-    let careless = store("{quorum: {n: 3, r: 1, w: 1, ahead: {A: 50ms}}, clients: {operations: 30}, staleness: 20ms}");
+fn weak_quorums_violate_every_level_but_monotonic_writes() {
+    let weak_store = store("{quorum: {n: 3, r: 1, w: 1, ahead: {A: 50ms}}, clients: {operations: 30}, staleness: 20ms}");
     // Only a read of several keys, or a store that reorders one client's writes, could break monotonic writes.
     for level in Level::ALL.into_iter().filter(|level| *level != Level::MonotonicWrites) {
-        assert!((0..200).any(|seed| careless.counterexample(seed, Condition::Not(level)).is_some()), "{level:?}");
+        assert!((0..200).any(|seed| weak_store.counterexample(seed, Condition::Not(level)).is_some()), "{level:?}");
     }
 }
 
@@ -86,7 +86,7 @@ fn read_repair_mends_a_replica_that_missed_a_write() {
         store(&format!("{{quorum: {{n: 3, r: 2, w: 2, read_repair: {repairs}}}, promise: eventual, script: {script}}}"))
             .run(1)
     };
-    assert_eq!(run(false).broken.map(|broken| broken.promise), Some("eventual"));
+    assert_eq!(run(false).broken.map(|violation| violation.promise), Some("eventual"));
     assert!(run(true).broken.is_none());
     assert!(marks(&run(true), "stores").contains(&"n3 stores x = 1".to_owned()));
 }
@@ -104,17 +104,17 @@ fn a_session_guarantee_is_judged_in_the_order_of_the_store() {
 
 #[test]
 fn version_vectors_lose_no_write_where_clocks_do() {
-    let with = |versions| {
+    let store_with = |versions| {
         store(&format!(
             "{{quorum: {{n: 3, r: 2, w: 2, versions: {versions}, ahead: {{A: 50ms}}}}, clients: {{operations: 20}}}}"
         ))
     };
-    assert_eq!(hunt(&with("vectors"), "a write was lost", 0..30), None);
-    assert_eq!(hunt(&with("last_writer_wins"), "a write was lost", 0..30).unwrap().steps, 2);
+    assert_eq!(hunt(&store_with("vectors"), "a write was lost", 0..30), None);
+    assert_eq!(hunt(&store_with("last_writer_wins"), "a write was lost", 0..30).unwrap().steps, 2);
 }
 
 #[test]
-fn each_recipe_keeps_its_promise_under_faults_in_both_styles() {
+fn each_recipe_is_safe_under_faults_on_etcd_and_zookeeper() {
     let mut controls = CONTROLS.into_iter().cycle();
     for kind in ["lock", "election", "semaphore", "barrier", "queue", "configuration"] {
         for (style, control) in ["etcd", "zookeeper"].into_iter().zip(&mut controls) {
@@ -125,7 +125,7 @@ fn each_recipe_keeps_its_promise_under_faults_in_both_styles() {
 }
 
 #[test]
-fn watches_wake_clients_long_before_they_would_look_again() {
+fn watches_wake_clients_long_before_the_next_poll() {
     for kind in ["lock", "election", "semaphore", "barrier", "queue", "configuration"] {
         for style in ["etcd", "zookeeper"] {
             let run = store(&format!(

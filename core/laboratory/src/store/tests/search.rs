@@ -1,4 +1,4 @@
-//! Hunting, shrinking and futures.
+//! Tests of the random search for counterexamples, of shrinking, and of probability estimates.
 
 use super::{Store, builtin, from_text, hunt, store, tells, verdict};
 use switchyard_history::Holds;
@@ -7,17 +7,17 @@ use switchyard_history::Holds;
 fn the_hunter_shrinks_dynamo_to_a_write_and_two_reads() {
     let dynamo = builtin("dynamo").store;
     assert!(dynamo.script.is_empty());
-    let caught = hunt(&dynamo, "not linearizable", 0..500).unwrap();
-    let small: Store = from_text(&serde_json::to_string(&caught.store).unwrap()).unwrap();
-    let run = small.run(caught.seed);
+    let counterexample = hunt(&dynamo, "not linearizable", 0..500).unwrap();
+    let shrunk: Store = from_text(&serde_json::to_string(&counterexample.store).unwrap()).unwrap();
+    let run = shrunk.run(counterexample.seed);
     let mut names: Vec<_> = run.history.as_ref().unwrap().operations.iter().map(|operation| operation.name).collect();
     names.sort_unstable();
-    assert_eq!(caught.steps, 3);
+    assert_eq!(counterexample.steps, 3);
     assert_eq!(names, vec!["read", "read", "write"]);
     assert_eq!(verdict(&run), Holds::No);
-    assert!(caught.steps_before >= 18);
-    assert!(caught.storyboard.last().unwrap().en == "Result: not linearizable.");
-    assert_eq!(hunt(&dynamo, "不满足线性一致性", caught.found_at..500).unwrap(), caught);
+    assert!(counterexample.steps_before >= 18);
+    assert!(counterexample.storyboard.last().unwrap().en == "Result: not linearizable.");
+    assert_eq!(hunt(&dynamo, "不满足线性一致性", counterexample.found_at..500).unwrap(), counterexample);
 }
 
 #[test]
@@ -34,22 +34,22 @@ fn the_hunter_finds_the_faults_that_break_careless_recipes() {
         ("kind: semaphore, style: zookeeper, hold: 400ms, step_down: false", "too many holders"),
     ] {
         let store = store(&format!("recipe: {{{recipe}, ttl: 200ms}}"));
-        let caught = hunt(&store, condition, 0..300).unwrap_or_else(|| panic!("{condition}"));
-        assert!(caught.store.script.len() <= 2, "{condition}");
-        assert_eq!(hunt(&caught.store, condition, caught.seed..caught.seed + 1).unwrap().steps_before, caught.steps);
+        let counterexample = hunt(&store, condition, 0..300).unwrap_or_else(|| panic!("{condition}"));
+        assert!(counterexample.store.script.len() <= 2, "{condition}");
+        assert_eq!(hunt(&counterexample.store, condition, counterexample.seed..counterexample.seed + 1).unwrap().steps_before, counterexample.steps);
     }
 }
 
 #[test]
 fn releasing_anothers_lock_is_found_from_the_defaults_in_both_styles() {
     for style in ["etcd", "zookeeper"] {
-        let with = |mistake: &str| store(&format!("recipe: {{style: {style}, mistake: {mistake}}}"));
-        let found = hunt(&with("release_any"), "", 0..5_000).unwrap();
+        let store_with = |mistake: &str| store(&format!("recipe: {{style: {style}, mistake: {mistake}}}"));
+        let found = hunt(&store_with("release_any"), "", 0..5_000).unwrap();
         assert!(found.storyboard.last().unwrap().en.ends_with("release_any."), "{found:?}");
-        let mut small: Store = from_text(&serde_json::to_string(&found.store).unwrap()).unwrap();
-        assert_eq!(small.run(found.seed).broken.unwrap().promise, "mutual_exclusion");
-        small.recipe = with("none").recipe;
-        assert_eq!(small.run(found.seed).broken, None);
+        let mut shrunk: Store = from_text(&serde_json::to_string(&found.store).unwrap()).unwrap();
+        assert_eq!(shrunk.run(found.seed).broken.unwrap().promise, "mutual_exclusion");
+        shrunk.recipe = store_with("none").recipe;
+        assert_eq!(shrunk.run(found.seed).broken, None);
     }
     let election: Store = from_text("recipe: {kind: election, mistake: release_any}").unwrap();
     assert_eq!(election.check().unwrap_err(), "recipe.mistake: expected only with kind: lock");
@@ -60,9 +60,9 @@ fn a_protocol_with_a_mistake_loses_a_write() {
     let store = store(
         "{control: {primary_backup: {mistake: answer_first}}, clients: {operations: 12, start: 100ms, timeout: 200ms}}",
     );
-    let caught = hunt(&store, "a write was lost", 0..200).unwrap();
-    assert!(tells(&caught.store.run(caught.seed), "were lost: 1."));
-    assert!(caught.steps <= 4);
+    let counterexample = hunt(&store, "a write was lost", 0..200).unwrap();
+    assert!(tells(&counterexample.store.run(counterexample.seed), "were lost: 1."));
+    assert!(counterexample.steps <= 4);
 }
 
 #[test]
@@ -81,7 +81,7 @@ fn a_hunt_can_be_cancelled_and_names_the_nearest_condition() {
 }
 
 #[test]
-fn the_chance_rises_from_rare_to_certain() {
+fn violation_probability_rises_from_rare_to_certain() {
     let dynamo = builtin("dynamo").store;
     let seed = (0..500).find(|seed| verdict(&dynamo.run(*seed)) == Holds::No).unwrap();
     let curve = dynamo.futures(seed, "", 10).unwrap();

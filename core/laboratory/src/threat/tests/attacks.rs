@@ -1,4 +1,4 @@
-//! Each attack against its defence.
+//! Tests each attack against its defence.
 
 use super::super::attacker::AttackOutcome;
 use super::super::envelope::Refusal;
@@ -8,23 +8,23 @@ use super::super::{Attacker, BUILTINS, Defence, Power, Role, Threat};
 use super::{builtin, parsed};
 use switchyard_base::clock::Duration;
 
-fn breaks(threat: &Threat, seed: u64, promise: Guarantee) -> bool {
-    Sim::run(threat, seed).checker.violations.contains_key(&promise)
+/*>>violates*/ fn breaks(threat: &Threat, seed: u64, guarantee: Guarantee) -> bool {
+    Sim::run(threat, seed).checker.violations.contains_key(&guarantee)
 }
 
-fn fates(threat: &Threat) -> Vec<AttackOutcome> {
+/*>>attack_outcomes*/ fn fates(threat: &Threat) -> Vec<AttackOutcome> {
     threat.check().expect("it is valid");
     Sim::run(threat, 1).attacker_state.attack_steps.iter().map(|attack_step| attack_step.outcome).collect()
 }
 
-/// The built-in violates the property, keeps it with the defence on, and then the attacker's last step has this fate.
-fn duel(name: &str, promise: Guarantee, defence: Defence, outcome: Option<AttackOutcome>) {
-    let open = builtin(name);
+/// Asserts that the built-in `name` violates `guarantee`, that enabling `defence` prevents this, and that the last attack then ends with `outcome`.
+/*>>assert_defence_works*/ fn duel(name: &str, guarantee: Guarantee, defence: Defence, outcome: Option<AttackOutcome>) {
+    let unguarded = builtin(name);
     let guarded = builtin(name).with_toggled(defence);
-    assert!(!open.has_defence(defence));
+    assert!(!unguarded.has_defence(defence));
     for seed in 0..10 {
-        assert!(breaks(&open, seed, promise), "{name}, seed {seed}");
-        assert!(!breaks(&guarded, seed, promise), "{name} with {defence:?}, seed {seed}");
+        assert!(breaks(&unguarded, seed, guarantee), "{name}, seed {seed}");
+        assert!(!breaks(&guarded, seed, guarantee), "{name} with {defence:?}, seed {seed}");
     }
     assert_eq!(fates(&guarded).last().copied(), outcome);
 }
@@ -142,9 +142,9 @@ fn a_vote_for_a_stale_log_loses_a_committed_entry() {
 
 #[test]
 fn a_captured_worker_gives_away_only_its_own_tasks() {
-    let known = &builtin("captured-worker").run(1).facts[0].en;
-    assert!(known.contains("a secret input of B"), "{known}");
-    assert!(!known.contains("of A"), "{known}");
+    let knowledge = &builtin("captured-worker").run(1).facts[0].en;
+    assert!(knowledge.contains("a secret input of B"), "{knowledge}");
+    assert!(!knowledge.contains("of A"), "{knowledge}");
 }
 
 #[test]
@@ -153,13 +153,13 @@ fn an_attempt_needs_its_power() {
         [("replayed-submit", Power::Replay), ("eavesdropped-token", Power::Forge), ("altered-command", Power::Drop)]
     {
         let mut threat = builtin(name);
-        threat.attacker.links[0].can.retain(|can| *can != power);
+        threat.attacker.links[0].can.retain(|granted| *granted != power);
         assert_eq!(fates(&threat), [AttackOutcome::NotCapable], "{name}");
     }
 }
 
 #[test]
-fn without_the_attacker_only_the_expiry_breaks_a_promise() {
+fn only_certificate_expiry_causes_a_violation_without_an_attacker() {
     for (name, ..) in BUILTINS {
         let threat = Threat { attacker: Attacker::default(), ..builtin(name) };
         assert_eq!(threat.run(1).broken.is_some(), *name == "expired-certificate", "{name}");
@@ -180,7 +180,7 @@ fn a_handshake_delays_a_message_by_one_round_trip() {
 }
 
 #[test]
-fn the_facts_tell_knowledge_deeds_and_the_race() {
+fn report_lists_knowledge_attacks_and_the_effect_of_each_defence() {
     let facts: Vec<_> = builtin("eavesdropped-token").run(1).facts.into_iter().map(|fact| fact.en).collect();
     let expected = [
         "The attacker knows: the token of A.",

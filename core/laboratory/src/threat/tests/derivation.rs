@@ -1,4 +1,4 @@
-//! The attacker's knowledge against a naive fixpoint of the rules of Dolev and Yao.
+//! Compares the attacker's knowledge with a naive fixpoint of the Dolev-Yao rules.
 
 #![expect(clippy::disallowed_types, reason = "a fixpoint is the same in any order")]
 
@@ -11,25 +11,25 @@ use super::{parsed, pick};
 use std::collections::HashMap;
 use switchyard_base::rng::Rng;
 
-/// All parts of some terms, each with whether it is derivable. A shortest derivation needs no other terms.
+/// All subterms of some terms, each with whether it is derivable. A shortest derivation needs no other terms.
 struct Fixpoint(HashMap<Term, bool>);
 
 impl Fixpoint {
-    fn new(seen: &[Term], asked: &[Term]) -> Self {
-        let mut known = HashMap::new();
-        let mut open = [seen, asked].concat();
-        while let Some(term) = open.pop() {
+    fn new(seen: &[Term], queries: &[Term]) -> Self {
+        let mut derivable = HashMap::new();
+        let mut worklist = [seen, queries].concat();
+        while let Some(term) = worklist.pop() {
             match &term {
                 Term::Pair(first, second) | Term::Encrypted(first, second) => {
-                    open.extend([first, second].map(|part| (**part).clone()))
+                    worklist.extend([first, second].map(|part| (**part).clone()))
                 }
-                Term::Signed(_, content) | Term::Hash(content) => open.push((**content).clone()),
+                Term::Signed(_, content) | Term::Hash(content) => worklist.push((**content).clone()),
                 _ => {}
             }
-            known.insert(term, false);
+            derivable.insert(term, false);
         }
-        known.extend(seen.iter().map(|term| (term.clone(), true)));
-        let mut fixpoint = Self(known);
+        derivable.extend(seen.iter().map(|term| (term.clone(), true)));
+        let mut fixpoint = Self(derivable);
         while fixpoint.grows() {}
         fixpoint
     }
@@ -38,8 +38,8 @@ impl Fixpoint {
         self.0.get(term) == Some(&true)
     }
 
-    /// Applies every rule to every term once.
-    fn grows(&mut self) -> bool {
+    /// Applies every rule to every term once. Returns whether anything new was derived.
+    /*>>apply_rules*/ fn grows(&mut self) -> bool {
         let mut found: Vec<&Term> = Vec::new();
         for (term, is_known) in &self.0 {
             match (term, is_known) {
@@ -82,7 +82,7 @@ fn random_term(rng: &mut Rng, depth: u32) -> Term {
     }
 }
 
-/// An attacker with every power on every link, random loot and random attempts, against random defences.
+/// Generates a scenario with random defences, whose attacker has every capability on every link, random initial access and random attacks.
 fn random_threat(seed: u64) -> Threat {
     let rng = &mut Rng::stream(seed, "threat");
     let commands = ["{submit: {work: 50ms}}", "{cancel: 1}", "{drain: w1}", "{policy: lifo}"];
@@ -90,19 +90,19 @@ fn random_threat(seed: u64) -> Threat {
     for _ in 0..5 {
         let client = pick(rng, &["A", "B"]);
         let command = pick(rng, &commands);
-        let any = pick(rng, &["A", "n1", "w1"]);
+        let target = pick(rng, &["A", "n1", "w1"]);
         let attacks = [
-            format!("replay: {any}"),
+            format!("replay: {target}"),
             format!("forge: {{of: {client}, command: {command}}}"),
             format!("alter: {{of: {client}, command: {command}}}"),
-            format!("drop: {{between: [{any}, all], lasting: 100ms}}"),
+            format!("drop: {{between: [{target}, all], lasting: 100ms}}"),
             "heartbeat: w1".to_owned(),
             "vote_twice: n1".to_owned(),
             "erase: {of: n1, entry: 1}".to_owned(),
         ];
         attempts.push(format!("{{at: {}ms, tries: {{{}}}}}", rng.below(400), pick(rng, &attacks)));
     }
-    let loot = pick(
+    let initial_access = pick(
         rng,
         &[
             "neighbour_of: [w1]",
@@ -117,7 +117,7 @@ fn random_threat(seed: u64) -> Threat {
         "{{until: 500ms, clients: [{{name: A}}, {{name: B, role: admin}}], control_nodes: {}, workers: 2, script: [
           {{at: 120ms, who: A, does: {{submit: {{work: 50ms, secret: true}}}}}}, {{at: 250ms, who: B, does: {}}},
           {{at: 300ms, who: {}, does: crash}}],
-          attacker: {{links: [{{between: [all, all], can: [read, drop, replay, forge]}}], {loot}, script: [{}]}}}}",
+          attacker: {{links: [{{between: [all, all], can: [read, drop, replay, forge]}}], {initial_access}, script: [{}]}}}}",
         pick(rng, &[1, 3]),
         pick(rng, &commands),
         pick(rng, &["n1", "w1", "w2"]),
@@ -128,22 +128,22 @@ fn random_threat(seed: u64) -> Threat {
 
 #[test]
 fn the_closure_equals_a_naive_fixpoint() {
-    let mut answers = [0; 2];
+    let mut verdict_counts = [0; 2];
     for seed in 0..500 {
         let rng = &mut Rng::stream(seed, "terms");
-        let [seen, asked] = [6, 4].map(|count| (0..count).map(|_| random_term(rng, 3)).collect::<Vec<_>>());
+        let [seen, queries] = [6, 4].map(|count| (0..count).map(|_| random_term(rng, 3)).collect::<Vec<_>>());
         let mut knowledge = Knowledge::default();
         seen.iter().for_each(|term| _ = knowledge.learn(term.clone()));
-        for (term, is_derivable) in Fixpoint::new(&seen, &asked).0 {
+        for (term, is_derivable) in Fixpoint::new(&seen, &queries).0 {
             assert_eq!(knowledge.can_derive(&term), is_derivable, "seed {seed}: {term:?}");
-            answers[usize::from(is_derivable)] += 1;
+            verdict_counts[usize::from(is_derivable)] += 1;
         }
     }
-    assert!(answers.iter().all(|count| *count > 1000), "{answers:?}");
+    assert!(verdict_counts.iter().all(|count| *count > 1000), "{verdict_counts:?}");
 }
 
 #[test]
-fn in_no_run_is_anything_learned_or_sent_that_cannot_be_derived_from_what_was_seen() {
+fn attacker_learns_and_sends_only_derivable_terms() {
     let mut leaks = 0;
     let mut sent = 0;
     for seed in 0..30 {
@@ -172,7 +172,7 @@ fn with_every_defence_an_attacker_without_keys_can_only_delay() {
         let mut threat = Threat { defences: Defence::ALL.into(), ..random_threat(seed) };
         threat.attacker.captured.clear();
         threat.attacker.stolen_keys.clear();
-        let broken = Sim::run(&threat, seed).checker.violations;
-        assert!(broken.keys().all(|promise| *promise == Guarantee::Availability), "seed {seed}: {broken:?}");
+        let violations = Sim::run(&threat, seed).checker.violations;
+        assert!(violations.keys().all(|guarantee| *guarantee == Guarantee::Availability), "seed {seed}: {violations:?}");
     }
 }

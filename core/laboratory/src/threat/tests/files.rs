@@ -1,4 +1,4 @@
-//! Files, errors and bounds.
+//! Tests of an attack scenario's serialisation, validation errors and run limits.
 
 use super::super::sim::Sim;
 use super::super::{BUILTINS, Defence, Threat};
@@ -6,7 +6,7 @@ use super::{builtin, parsed};
 use switchyard_scenario::from_text;
 
 #[test]
-fn every_builtin_is_short_repeatable_and_survives_writing() {
+fn every_builtin_is_short_deterministic_and_round_trips() {
     for (name, ..) in BUILTINS {
         let threat = builtin(name);
         assert_eq!(threat.check(), Ok(()));
@@ -27,7 +27,7 @@ fn defaults_are_left_out_and_unknown_fields_refused() {
 }
 
 #[test]
-fn an_error_names_its_place() {
+fn validation_error_includes_the_field_path() {
     for (text, expected) in [
         ("workers: 0", "threat.workers: expected 1 to 4, not 0"),
         ("until: 6s", "threat.until: expected 1ms to 3s, not 6s"),
@@ -56,7 +56,7 @@ fn an_error_names_its_place() {
 #[test]
 fn the_largest_scenario_runs_to_its_end_within_the_bound_on_events() {
     let submit =
-        |place| format!("{{at: {}ms, who: A, does: {{submit: {{work: 1ms, secret: true}}}}}}", 150 + place * 9);
+        |index| format!("{{at: {}ms, who: A, does: {{submit: {{work: 1ms, secret: true}}}}}}", 150 + index * 9);
     let text = format!(
         "{{until: 3s, latency: 25ms, control_nodes: 5, workers: 4, quota: 255, clients: [{{name: A}}], script: [{}],
           attacker: {{captured: [n1, n2, n3, n4, n5], stolen_keys: [A],

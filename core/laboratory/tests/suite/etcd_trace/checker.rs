@@ -1,4 +1,4 @@
-//! Replays a trace under the rules of etcd's Raft. It stands in for TLC, and shares no code with the export.
+//! Replays a trace under the rules of etcd's Raft. This substitutes for the TLC model checker, and shares no code with the export.
 
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -93,7 +93,7 @@ impl Server {
                 return require(self.role == Role::Leader);
             }
             "Commit" if self.role == Role::Leader => {
-                let has_quorum = |index: &usize| self.matched.values().filter(|it| *it >= index).count() >= quorum;
+                let has_quorum = |index: &usize| self.matched.values().filter(|matched| *matched >= index).count() >= quorum;
                 self.state.commit = (1..=self.state.log.len()).rfind(has_quorum)?;
                 require(self.term_at(self.state.commit)? == self.state.term)?;
             }

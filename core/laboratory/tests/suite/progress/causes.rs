@@ -1,4 +1,4 @@
-//! What a run says of the work that it leaves undone.
+//! Tests the causes that a run reports for its unfinished work.
 
 use super::{page, run};
 use switchyard_base::clock::Time;
@@ -10,12 +10,12 @@ const TASK: &str = "until: 1m\nnodes: [{count: 1}]\nworkload: [{class: work, tas
 const TWO_DOWN: &str = "{at: 3s, crash: n1}, {at: 3s, crash: n2}";
 
 #[test]
-fn where_being_stuck_is_right_the_cause_is_named_and_the_promise_kept() {
-    let back = "{at: 4s, restart: n1}, {at: 4s, restart: n2}";
+fn expected_stall_reports_its_cause_and_no_liveness_violation() {
+    let restarts = "{at: 4s, restart: n1}, {at: 4s, restart: n2}";
     let web = "services: [{name: web, replicas: 1, requests: {cpu: 1}";
     let cases = [
         (Cause::NoQuorum, 5, format!("control: raft\nscript: [{TWO_DOWN}]")),
-        (Cause::LogLost, 5, format!("control: {{vr: {{disk: false}}}}\nscript: [{TWO_DOWN}, {back}]")),
+        (Cause::LogLost, 5, format!("control: {{vr: {{disk: false}}}}\nscript: [{TWO_DOWN}, {restarts}]")),
         (Cause::NoPrimary, 5, "control: primary_backup\nscript: [{at: 3s, crash: n3}]".to_owned()),
         (Cause::DiskFull, 5, "control: raft\nscript: [{at: 3s, fill_disk: n1}, {at: 3s, fill_disk: n2}]".to_owned()),
         (Cause::Partition, 5, "control: zab\nscript: [{at: 3s, partition: [[n1], [n2], [n3]]}]".to_owned()),
@@ -29,26 +29,26 @@ fn where_being_stuck_is_right_the_cause_is_named_and_the_promise_kept() {
         ),
         (Cause::NoRoom, 5, format!("{web}}}]")),
     ];
-    for (cause, since, more) in cases {
-        let unfinished = run(&format!("{TASK}{more}")).progress().unfinished.unwrap_or_else(|| panic!("{more}"));
+    for (cause, since, extra_yaml) in cases {
+        let unfinished = run(&format!("{TASK}{extra_yaml}")).progress().unfinished.unwrap_or_else(|| panic!("{extra_yaml}"));
         let found = (unfinished.cause, unfinished.stuck, unfinished.since.0 / 1_000_000, unfinished.broken);
-        assert_eq!(found, (cause, 1, since, false), "{more}");
+        assert_eq!(found, (cause, 1, since, false), "{extra_yaml}");
     }
 }
 
 #[test]
 fn a_run_that_is_cut_off_is_not_stuck() {
-    let load = |rate, more| {
+    let load = |rate, extra_yaml| {
         format!(
-            "until: 30s\nnodes: [{{count: 1}}]\nworkload: [{{arrivals: {{poisson: {{rate: {rate}}}}}, service: {{fixed: 100ms}}}}]\n{more}"
+            "until: 30s\nnodes: [{{count: 1}}]\nworkload: [{{arrivals: {{poisson: {{rate: {rate}}}}}, service: {{fixed: 100ms}}}}]\n{extra_yaml}"
         )
     };
     let restarts = "until: 2m\nnodes: [{count: 1}]\nworkload: [{tasks: [{work: 20s}]}]\nnetwork: {loss: 0.4}
 policies: {detect: {heartbeat: 100ms, timeout: 250ms}}";
-    let unheard =
+    let isolated_worker =
         "policies: {detect: {heartbeat: 1s, timeout: 2s}}\nscript: [{at: 1s, isolate: w1}, {at: 5.1s, heal: all}]";
     let cases = [
-        (Cause::FalseAlarm, TASK.replace("1m", "5.5s") + unheard),
+        (Cause::FalseAlarm, TASK.replace("1m", "5.5s") + isolated_worker),
         (Cause::InProgress, TASK.replace("1m", "6s")),
         (Cause::InProgress, TASK.replace("work: 2s", "work: 1h") + "control: raft"),
         (Cause::Overload, load(20, "")),
@@ -64,14 +64,14 @@ policies: {detect: {heartbeat: 100ms, timeout: 250ms}}";
 }
 
 #[test]
-fn the_summary_says_how_much_since_when_and_why() {
-    let page = page(&format!("{TASK}control: raft\nscript: [{TWO_DOWN}]"));
+fn summary_reports_the_unfinished_count_start_time_and_cause() {
+    let summary = page(&format!("{TASK}control: raft\nscript: [{TWO_DOWN}]"));
     assert!(
-        page.contains("\n1 task is unfinished, stuck since 5s: no majority of the control nodes is up.\n"),
-        "{page}"
+        summary.contains("\n1 task is unfinished, stuck since 5s: no majority of the control nodes is up.\n"),
+        "{summary}"
     );
-    assert!(!page.contains("liveness violated"), "{page}");
-    assert!(!super::page(TASK).contains("unfinished"));
+    assert!(!summary.contains("liveness violated"), "{summary}");
+    assert!(!page(TASK).contains("unfinished"));
 }
 
 #[test]

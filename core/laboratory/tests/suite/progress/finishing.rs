@@ -5,7 +5,7 @@ use switchyard_base::policy::Family as _;
 use switchyard_policies::place::Place;
 use switchyard_trace::trace::{Candidate, Event, EventKind, Fingerprint, Sink};
 
-/// More tasks than a session keeps replies for arrive while 2 of 3 control nodes are down, and more after that.
+/// Returns a scenario in which more tasks than a session keeps replies for arrive while 2 of 3 control nodes are down, and more arrive afterwards.
 fn backlog(control: &str, [outage, until]: [u32; 2], tasks: u32) -> String {
     format!(
         "until: {until}s
@@ -56,7 +56,7 @@ script: [{{at: 1s, slow_disk: {{node: n1, sync: 100ms}}}}]"
     assert_eq!(completed("10s"), 10);
 }
 
-/// A leader without followers is asked for each task again every 400 ms.
+/// The gateway resubmits each task every 400 ms to a leader that has lost its followers.
 #[test]
 fn a_congested_leader_gives_a_repeated_command_no_second_entry() {
     let view = run("until: 5s\ncontrol: {raft: {check_quorum: false}}\nnodes: [{count: 1}]
@@ -66,8 +66,8 @@ script: [{at: 1s, crash: follower}, {at: 1s, crash: follower}]")
     assert_eq!(view.control.iter().map(|node| node.replica.last_index.0).max(), Some(2_001));
 }
 
-/// A node of 2 processors whose second container comes at 5 s, while `first` runs and `second` waits.
-fn crowded(nodes: &str, queue: &str, more: &str) -> String {
+/// Returns a scenario for a node with 2 CPUs whose second container arrives at 5 s, while the task `first` runs and `second` waits.
+fn crowded(nodes: &str, queue: &str, extra_yaml: &str) -> String {
     format!(
         "until: 10m
 nodes: {nodes}
@@ -75,16 +75,16 @@ services: [{{name: web, replicas: 1, requests: {{cpu: 1}}}}]
 policies: {{queue: {queue}, balance: least_connections}}
 workload:
   - {{class: reports, tasks: [{{name: first, work: 10s}}, {{name: second, arrival: 1s, work: 20s}}]}}
-{more}"
+{extra_yaml}"
     )
 }
 
 #[test]
-fn requests_do_not_wait_behind_a_task_that_has_no_room() {
-    let more = "  - {class: web, arrivals: {deterministic: {every: 1s}}, service: {fixed: 900ms}, limit: 60}
+fn requests_do_not_wait_behind_a_task_that_does_not_fit() {
+    let extra_yaml = "  - {class: web, arrivals: {deterministic: {every: 1s}}, service: {fixed: 900ms}, limit: 60}
 autoscale: {services: [{service: web, class: web, max: 2, target: 50, every: 5s, down: {window: 30s}}]}";
     for queue in ["fcfs", "sjf", "round_robin", "easy", "processor_sharing"] {
-        let view = run(&crowded("[{cpu: 2}]", queue, more)).view();
+        let view = run(&crowded("[{cpu: 2}]", queue, extra_yaml)).view();
         let requests = &view.classes.iter().find(|class| class.name == "web").unwrap().metrics;
         assert_eq!(view.tally.completed, 62, "{queue}");
         assert!((requests.turnaround.max - 0.9).abs() < 1e-6, "{queue}: {:?}", requests.turnaround);
@@ -92,10 +92,10 @@ autoscale: {services: [{service: web, class: web, max: 2, target: 50, every: 5s,
 }
 
 #[test]
-fn a_task_that_loses_its_room_to_a_container_goes_to_another_node() {
-    let more = "script: [{at: 5s, scale: {service: web, replicas: 2}}, {at: 30s, add_node: {cpu: 1}}]";
+fn task_displaced_by_a_container_moves_to_another_node() {
+    let extra_yaml = "script: [{at: 5s, scale: {service: web, replicas: 2}}, {at: 30s, add_node: {cpu: 1}}]";
     for queue in ["fcfs", "easy", "conservative", "processor_sharing"] {
-        let world = run(&crowded("[{cpu: 2}]", queue, more));
+        let world = run(&crowded("[{cpu: 2}]", queue, extra_yaml));
         assert_eq!(world.tally().completed, 2, "{queue}");
         assert!(world.view().workers[1].finished > 0, "{queue}");
     }
@@ -112,7 +112,7 @@ workload: [{arrivals: {deterministic: {every: 2s}}, service: {fixed: 1s}, limit:
 }
 
 #[test]
-fn a_primary_whose_lease_lapses_is_1_leader_and_notices_a_crash() {
+fn primary_with_a_lapsing_lease_counts_as_one_leader_and_detects_a_crash() {
     for detect in ["{heartbeat: 1s, timeout: 4s}", "phi_accrual", "chen", "swim"] {
         let world = run(&format!(
             "until: 1m
@@ -128,12 +128,12 @@ script: [{{at: 10s, crash: w1}}]"
         assert_eq!(view.tally.completed, 30, "{detect}");
         assert!(view.control_tally.offices <= view.control_tally.term, "{detect}");
         assert!(progress.renewals > 100, "{detect}");
-        let [second, third] = [1, 2].map(|place| view.workers[place].finished);
+        let [second, third] = [1, 2].map(|index| view.workers[index].finished);
         assert!(second.abs_diff(third) <= 3, "{detect}: round robin goes on, {second} and {third}");
     }
 }
 
-/// During the cut the worker turns to followers, which redirect it more often than it follows.
+/// During the cut the worker contacts followers, which send it more redirects than it is willing to follow.
 #[test]
 fn a_worker_finds_the_leader_after_a_long_cut() {
     let world =
@@ -143,7 +143,7 @@ script: [{at: 1s, cut: {from: w1, to: leader}}, {at: 5s, heal: all}]");
     assert_eq!(world.tally().completed, 1);
 }
 
-/// The leader crashes at each moment around the rejection of `b`, on which `c` depends.
+/// The leader crashes at each millisecond around the rejection of `b`, on which `c` depends.
 #[test]
 fn a_new_leader_rejects_what_waits_for_a_rejected_task() {
     for millis in 1_000..1_016 {
@@ -157,7 +157,7 @@ script: [{{at: {millis}ms, crash: leader}}]"
     }
 }
 
-/// The new leader repeats its order for the container before it learns of the restart.
+/// The new leader resends its assignment of the container before it learns of the restart.
 #[test]
 fn a_container_that_was_taken_from_a_restarted_worker_does_not_stay_there() {
     let world =
@@ -180,7 +180,7 @@ policies: {{binding: late, place: {}}}\nworkload: [{{tasks: [{{name: a, work: 1s
 
 /// The Erlang B formula gives 2/5 for 2 servers and a load of 2.
 #[test]
-fn without_a_waiting_room_tasks_are_lost_as_erlang_says() {
+fn rejection_rate_without_a_queue_matches_erlang_b() {
     for binding in ["early", "late"] {
         let tally = run(&format!(
             "nodes: [{{count: 2}}]\npolicies: {{binding: {binding}, queue_limit: 0}}
@@ -193,11 +193,11 @@ workload: [{{arrivals: {{poisson: {{rate: 2}}}}, service: {{exponential: {{mean:
 }
 
 #[test]
-fn copies_that_lost_are_cancelled_and_not_rejected() {
-    let page = page(
+fn losing_hedged_attempts_are_cancelled_and_not_rejected() {
+    let summary = page(
         "until: 10s\nnodes: [{count: 2}]\nworkload: [{tasks: [{work: 5s}]}]\npolicies: {retry: {hedge: {attempts: 2}}}",
     );
-    assert!(page.contains("2 arrived, 1 completed, 1 cancelled\n"), "{page}");
+    assert!(summary.contains("2 arrived, 1 completed, 1 cancelled\n"), "{summary}");
 }
 
 /// Counts the decisions that have ruled a node out.
@@ -211,12 +211,11 @@ impl Sink for RuledOut {
     }
 }
 
-/// The fingerprints are those of a release that went over all nodes for each task. It kept one state for all sets of candidates, so
-/// wide tasks go only with balancers whose state does not depend on those.
+/// The expected fingerprints come from a release that scanned all nodes for each task. That release kept one balancer state for all candidate sets, so multi-CPU tasks are tested only with balancers whose state does not depend on the candidate set.
 #[test]
-fn a_large_cluster_decides_as_a_pass_over_all_nodes_does() {
+fn large_cluster_placement_matches_a_full_scan() {
     let mut sinks = (Fingerprint::default(), RuledOut::default());
-    let mut prints = Vec::new();
+    let mut fingerprints = Vec::new();
     for (policies, cpu) in [
         ("balance: least_connections", 1),
         ("balance: least_connections, binding: late", 2),
@@ -234,8 +233,8 @@ workload:
 script: [{{at: 2s, crash: w7}}, {{at: 3s, remove_node: w70}}, {{at: 4s, restart: w7}}]"
         );
         run_into(&text, &mut (&mut sinks.0, &mut sinks.1));
-        prints.push(sinks.0.to_string());
+        fingerprints.push(sinks.0.to_string());
     }
-    assert_eq!(prints, ["01946f39fefc102e", "276ea67ff2a01f01", "369544c1d1d79cb8", "22b40cef734bf3e6"]);
+    assert_eq!(fingerprints, ["01946f39fefc102e", "276ea67ff2a01f01", "369544c1d1d79cb8", "22b40cef734bf3e6"]);
     assert!(sinks.1.0 > 0);
 }
