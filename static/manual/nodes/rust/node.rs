@@ -1,7 +1,6 @@
 //! A node for `echo` and `broadcast` in 1 file, with the standard library alone: `rustc --edition 2021 node.rs`.
 //!
-//! Every 200 ms it sends all that it knows to all other nodes, so a lost message needs no retry of its own. Values stay the
-//! JSON text that they came as. A larger program would use `serde_json`.
+//! Every 200 ms the node sends all the values it has seen to all other nodes, so a lost message needs no separate retry. Values are kept as raw JSON text. A larger program would use `serde_json`.
 
 use std::collections::BTreeSet;
 use std::io::stdin;
@@ -21,16 +20,16 @@ struct Node {
 fn main() {
     let (sender, lines) = channel();
     thread::spawn(move || stdin().lines().map_while(Result::ok).try_for_each(|line| sender.send(line)));
-    let (mut node, mut due) = (Node::default(), Instant::now());
+    let (mut node, mut next_gossip) = (Node::default(), Instant::now());
     loop {
-        match lines.recv_timeout(due.saturating_duration_since(Instant::now())) {
+        match lines.recv_timeout(next_gossip.saturating_duration_since(Instant::now())) {
             Ok(line) => node.on_message(&line),
             Err(RecvTimeoutError::Timeout) => {}
             Err(RecvTimeoutError::Disconnected) => return,
         }
-        if Instant::now() >= due {
+        if Instant::now() >= next_gossip {
             node.gossip();
-            due = Instant::now() + GOSSIP_INTERVAL;
+            next_gossip = Instant::now() + GOSSIP_INTERVAL;
         }
     }
 }
@@ -72,17 +71,17 @@ impl Node {
     }
 }
 
-/// The text of a field of an object; `null` if there is none.
+/// Returns the JSON text of the field `name` of `object`, or `null` if the field is missing.
 fn field<'t>(object: &'t str, name: &str) -> &'t str {
     let parts: Vec<_> = parts(object).collect();
     parts.chunks_exact(2).find(|pair| pair[0].trim_matches('"') == name).map_or("null", |pair| pair[1])
 }
 
-/// The texts of an array's items, or of an object's keys and values in turn.
+/// Splits a JSON array into its items, or an object into alternating keys and values.
 fn parts(json: &str) -> impl Iterator<Item = &str> {
     let (mut depth, mut is_quoted, mut is_escaped) = (0, false, false);
-    let separates = move |letter| {
-        match letter {
+    let is_separator = move |ch| {
+        match ch {
             _ if is_escaped => is_escaped = false,
             '\\' => is_escaped = true,
             '"' => is_quoted = !is_quoted,
@@ -95,9 +94,9 @@ fn parts(json: &str) -> impl Iterator<Item = &str> {
                 depth -= 1;
                 return depth == 0;
             }
-            _ => return depth == 1 && matches!(letter, ',' | ':'),
+            _ => return depth == 1 && matches!(ch, ',' | ':'),
         }
         false
     };
-    json.split(separates).map(str::trim).filter(|part| !part.is_empty())
+    json.split(is_separator).map(str::trim).filter(|part| !part.is_empty())
 }
