@@ -1,4 +1,4 @@
-//! axe-core finds nothing on the playground: in light and dark, in both languages, with each panel and each sheet open.
+//! Accessibility checks of the playground with axe-core: in both themes and languages, with each panel and dialog open.
 
 use crate::harness::{Page, few, visit};
 use anyhow::{Context, Result, ensure};
@@ -7,7 +7,7 @@ use serde_json::json;
 use std::fs;
 use xtask::{scope::needed, tools};
 
-/// Scenarios that between them have every panel.
+/// Scenarios that together cover every panel.
 const SCENARIOS: [&str; 4] = ["playground", "start-order", "graph-heft", "kube-funnel"];
 
 #[tokio::test]
@@ -22,7 +22,7 @@ async fn axe_finds_nothing_in_dark_and_chinese() -> Result<()> {
     nothing_is_found("axe_in_dark", "dark", true).await
 }
 
-async fn nothing_is_found(name: &str, theme: &str, chinese: bool) -> Result<()> {
+/*>>check_playground*/ async fn nothing_is_found(name: &str, theme: &str, chinese: bool) -> Result<()> {
     let Some(axe) = axe()? else { return Ok(()) };
     visit(name, async |page| {
         let feature = json!({ "features": [{ "name": "prefers-color-scheme", "value": theme }] });
@@ -76,39 +76,39 @@ async fn nothing_is_found(name: &str, theme: &str, chinese: bool) -> Result<()> 
     .await
 }
 
-/// The text of axe-core; nothing where it cannot be had.
+/// Returns the source code of axe-core, or `None` if it is unavailable.
 pub fn axe() -> Result<Option<String>> {
     let Some(axe) = needed("axe-core", tools::node_file("axe-core/axe.min.js")?) else { return Ok(None) };
     fs::read_to_string(&axe).map(Some).with_context(|| format!("cannot read {}", axe.display()))
 }
 
-/// Waits until a worker has something to do, so that cards, bars and lines are there to be looked at.
+/// Waits until a worker is busy, so that there are cards, bars and lines to check.
 async fn until_something_runs(page: &Page) -> Result<()> {
     let script = "return document.querySelector('.run, .crate, .pod') !== null";
     page.until("work on a card", async || Ok(page.ask::<bool>(script, Vec::new()).await?.then_some(()))).await
 }
 
-/// What axe-core finds in the page as it is now.
-pub async fn look(page: &Page, axe: &str, what: &str) -> Result<()> {
+/// Runs axe-core on the current page and fails if it reports a violation.
+/*>>check_accessibility*/ pub async fn look(page: &Page, axe: &str, description: &str) -> Result<()> {
     if !page.ask::<bool>("return window.axe !== undefined", Vec::new()).await? {
         page.client.execute(axe, Vec::new()).await?;
     }
-    let found = page.client.execute_async(RUN, Vec::new()).await?;
-    let found: Vec<String> = serde_json::from_value(found)?;
-    ensure!(found.is_empty(), "{what}:\n{}", found.join("\n"));
+    let violations = page.client.execute_async(RUN, Vec::new()).await?;
+    let violations: Vec<String> = serde_json::from_value(violations)?;
+    ensure!(violations.is_empty(), "{description}:\n{}", violations.join("\n"));
     Ok(())
 }
 
 const TABS: &str = r#"return [...document.querySelectorAll("[role=tab]")].map((tab) => tab.dataset.testid);"#;
 
-const STYLESHEET: &str = "return document.querySelector('dialog[open], [role=dialog]') !== null";
+/*>>IS_DIALOG_OPEN*/ const STYLESHEET: &str = "return document.querySelector('dialog[open], [role=dialog]') !== null";
 
 const CLICK: &str = r#"
 const one = document.querySelector(`[data-testid^="${arguments[0]}"]`);
 one?.click();
 return one !== null;"#;
 
-const RUN: &str = r#"
+/*>>RUN_AXE*/ const RUN: &str = r#"
 const done = arguments[arguments.length - 1];
 axe.run(document, { resultTypes: ["violations"] }).then(
   ({ violations }) => done(violations.flatMap(({ id, nodes }) =>

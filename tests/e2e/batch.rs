@@ -1,4 +1,4 @@
-//! Jobs show their stages and queues their shares; lanes differ in the rules of the batch scheduler.
+//! Tests of the batch view: the stages of jobs, the shares of queues, and a race between batch scheduler settings.
 
 use crate::harness::visit;
 use crate::resilience::{is_accessible, open_at};

@@ -1,4 +1,4 @@
-//! Time as a tree: two futures side by side, undo and redo, stops and jumps.
+//! Tests of the branching timeline: comparing two branches, undo and redo, breakpoints, and jumps to events.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::actions::{InputSource, KeyAction, KeyActions};
@@ -16,7 +16,7 @@ use crate::harness::{Page, visit};
 async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<()> {
     visit("acting_in_the_past_leaves_two_futures_that_can_be_compared", async |page| {
         page.open_and_pause().await?;
-        // Past the crash, as far as the bar reaches with two clicks.
+        // Run past the time of the crash and come back, so that the crash is injected in the past.
         page.scrub(0.03).await?;
         let start = page.link().await?.at;
         page.press_with_shift(Key::Right).await?;
@@ -34,9 +34,9 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
             page.until("the same later moment", async || Ok(Some(page.link().await?).filter(|link| link.at > later)));
         let link = end.await?;
 
-        // The page finds what the core finds: the input, and the first event that differs.
+        // The page must agree with a native session on the input and on the first event that differs.
         page.type_text("m").await?;
-        let said = page.says("parting", &["crash w1", "Branch 2", "w1 crashes"]).await?;
+        let page_text = page.says("parting", &["crash w1", "Branch 2", "w1 crashes"]).await?;
         let mut session = Session::new(link.scenario.clone()).map_err(told)?;
         let crashed = BranchId(1);
         session.seek(later);
@@ -45,20 +45,20 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
         session.seek(link.at);
         session.compare(Some(BranchId(0)));
         ensure!(session.branch() == crashed);
-        let parting = session.parting().context("both are known beyond the crash")?.clone();
-        let [here, there] = parting.events.map(|event| event.context("both branches go on"));
-        let here = here?;
-        let there = there?;
-        ensure!(matches!(here.kind, EventKind::NodeCrashed { .. }) && here.seq == there.seq);
+        let divergence = session.parting().context("both are known beyond the crash")?.clone();
+        let [left, right] = divergence.events.map(|event| event.context("both branches go on"));
+        let left = left?;
+        let right = right?;
+        ensure!(matches!(left.kind, EventKind::NodeCrashed { .. }) && left.seq == right.seq);
         let marked: Option<String> = attribute(page, "parting", "seq").await?;
-        ensure!(marked == Some(here.seq.0.to_string()), "the page says {said:?}, the core {}", here.seq);
-        // Marked on both timelines, and above them.
+        ensure!(marked == Some(left.seq.0.to_string()), "the page says {page_text:?}, the core {}", left.seq);
+        // The divergence is marked on both timelines and above them.
         let marks: u32 = page.ask("return document.querySelectorAll('.parted-line').length", vec![]).await?;
         ensure!(marks == 3, "{marks} marks");
         let at: Option<String> = attribute(page, "parted-line", "at").await?;
-        ensure!(at == Some(parting.at.0.to_string()));
+        ensure!(at == Some(divergence.at.0.to_string()));
 
-        // Two stages, drawn and laid with rails, at the same moment; and still so after going somewhere else.
+        // Both cluster views are drawn with their connecting lines and show the same time, also after seeking.
         let stages: [Stage; 2] = page.ask(STAGES, vec![]).await?;
         let now = link.at.0.to_string();
         ensure!(stages.iter().all(|stage| stage.now == now && stage.nodes == 5 && stage.workers == 8), "{stages:?}");
@@ -66,8 +66,8 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
         ensure!(stages[0].down == ["w1", "w7"] && stages[1].down == ["w7"], "{stages:?}");
         page.press_with_shift(Key::Left).await?;
         page.until("both stages to go back", async || {
-            let [here, there]: [Stage; 2] = page.ask(STAGES, vec![]).await?;
-            Ok((here.now == there.now && here.now != now && here.now == page.link().await?.at.0.to_string())
+            let [left, right]: [Stage; 2] = page.ask(STAGES, vec![]).await?;
+            Ok((left.now == right.now && left.now != now && left.now == page.link().await?.at.0.to_string())
                 .then_some(()))
         })
         .await?;
@@ -78,14 +78,14 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
         })
         .await?;
 
-        // What differs is highlighted on both stages, at this moment and not before the crash.
+        // Differences are highlighted in both views now, but not before the crash.
         ensure!(differing(page).await? == [true, true], "w1 is down here and up there");
         page.find("figure-differs").await?;
         page.press(&[Key::Home]).await?;
         page.find("no-difference").await?;
         ensure!(differing(page).await? == [false, false]);
 
-        // Over to the other side, and back to the stage.
+        // Swap the two sides, then leave the comparison.
         page.click("swap").await?;
         page.says("column-a", &["First run"]).await?;
         page.press(&[Key::Escape]).await?;
@@ -97,7 +97,7 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn everything_is_undone_and_done_again() -> Result<()> {
+async fn undo_and_redo_cover_inputs_scenarios_and_branches() -> Result<()> {
     visit("everything_is_undone_and_done_again", async |page| {
         page.open_and_pause().await?;
         page.scrub(0.02).await?;
@@ -114,23 +114,23 @@ async fn everything_is_undone_and_done_again() -> Result<()> {
         ensure!((undone.at, undone.fingerprint) == (before.at, before.fingerprint), "undone leads back");
         page.says("note", &["Undone: crash w1"]).await?;
         control(page, &[char::from(Key::Shift), 'z']).await?;
-        let again = page
+        let redone = page
             .until("the crash again", async || Ok(Some(page.link().await?).filter(|link| link.inputs().len() == 1)));
-        let again = again.await?;
-        ensure!((again.at, again.fingerprint) == (crashed.at, crashed.fingerprint), "done again is the same");
+        let redone = redone.await?;
+        ensure!((redone.at, redone.fingerprint) == (crashed.at, crashed.fingerprint), "done again is the same");
 
-        // Another scenario in the place of this one is undone, too, with all that was done in it.
+        // Undoing a change of scenario restores the previous scenario with its inputs.
         page.choose("scenario", "stale-leader").await?;
         page.play(false).await?;
-        page.until("the other scenario", async || Ok((page.link().await?.scenario != again.scenario).then_some(())))
+        page.until("the other scenario", async || Ok((page.link().await?.scenario != redone.scenario).then_some(())))
             .await?;
         page.click("undo").await?;
-        let back = page.until("the scenario back", async || {
-            Ok(Some(page.link().await?).filter(|link| link.scenario == again.scenario && link.inputs().len() == 1))
+        let restored = page.until("the scenario back", async || {
+            Ok(Some(page.link().await?).filter(|link| link.scenario == redone.scenario && link.inputs().len() == 1))
         });
-        let back = back.await?;
-        ensure!((back.at, back.fingerprint) == (again.at, again.fingerprint), "with what was done");
-        // Names and deleted branches as well.
+        let restored = restored.await?;
+        ensure!((restored.at, restored.fingerprint) == (redone.at, redone.fingerprint), "with what was done");
+        // Undo also restores a deleted branch with its name.
         page.type_text("o").await?;
         page.says("branches", &["First run", "Branch 2"]).await?;
         page.click("open-branches").await?;
@@ -143,7 +143,7 @@ async fn everything_is_undone_and_done_again() -> Result<()> {
         page.until("the sheet to go", async || Ok(page.text("branches-sheet").await?.is_none().then_some(()))).await?;
         page.click("undo").await?;
         page.says("branches", &["First run", "what if"]).await?;
-        // The timer that takes the note away leaves the menu open.
+        // The timer that hides the notification must not close the menu.
         page.click("menu").await?;
         let gone = async || Ok(page.text("note").await?.unwrap_or_default().is_empty().then_some(()));
         page.until("the note to go", gone).await?;
@@ -155,7 +155,7 @@ async fn everything_is_undone_and_done_again() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_stop_pauses_at_exactly_the_event() -> Result<()> {
+async fn breakpoint_pauses_at_exactly_the_matching_event() -> Result<()> {
     visit("a_stop_pauses_at_exactly_the_event", async |page| {
         page.open_and_pause().await?;
         page.press(&[Key::Home]).await?;
@@ -173,7 +173,7 @@ async fn a_stop_pauses_at_exactly_the_event() -> Result<()> {
         page.says("note", &["task T7 finished", "T7"]).await?;
         let link = page.link().await?;
 
-        // The moment right after the ledger recorded it: the same as the core's.
+        // The page pauses right after the completion is recorded, in the same state as a native session.
         let mut session = Session::new(link.scenario.clone()).map_err(told)?;
         session.seek(Time(link.at.0 + 1));
         let done = |kind: &EventKind| matches!(kind, EventKind::TaskCompleted { task, .. } if task.0 == 6);
@@ -181,7 +181,7 @@ async fn a_stop_pauses_at_exactly_the_event() -> Result<()> {
         session.visit(event.seq);
         ensure!(link.at == event.at && link.fingerprint == Some(session.fingerprint().value()));
 
-        // Jumps: to the next leader change, and to the one before.
+        // Jump forward to the next leader change, then back to the previous completion.
         page.click("open-stops").await?;
         page.click("jump-forward-leader-change").await?;
         let next = page.until("a jump", async || Ok(Some(page.link().await?.at).filter(|at| *at > link.at))).await?;
@@ -192,25 +192,25 @@ async fn a_stop_pauses_at_exactly_the_event() -> Result<()> {
     .await
 }
 
-fn told(problem: impl std::fmt::Display) -> anyhow::Error {
+/*>>to_anyhow*/ fn told(problem: impl std::fmt::Display) -> anyhow::Error {
     anyhow::anyhow!("{problem}")
 }
 
-/// A `data-` attribute of an element.
+/// Returns the `data-{name}` attribute of the element with the test ID `id`.
 async fn attribute<T: serde::de::DeserializeOwned>(page: &Page, id: &str, name: &str) -> Result<T> {
     let script = "return document.querySelector(`[data-testid=\"${arguments[0]}\"]`)?.dataset[arguments[1]] ?? null";
     page.ask(script, vec![json!(id), json!(name)]).await
 }
 
-/// A stage as it is drawn.
+/// Measurements of one rendered cluster view.
 #[derive(Debug, Deserialize)]
 struct Stage {
     now: String,
     nodes: usize,
     workers: usize,
     down: Vec<String>,
-    /// The length of what draws its rails.
-    rails: usize,
+    /// Length of the SVG path data of the connecting lines.
+    /*>>rail_path_len*/ rails: usize,
     width: f64,
 }
 
@@ -224,7 +224,7 @@ return [...document.querySelectorAll(".future-column")].map((column) => ({
   width: column.querySelector(".yard").getBoundingClientRect().width,
 }));"#;
 
-/// Whether w1 is marked on each stage, in words as well.
+/// Returns, for each cluster view, whether `w1` is marked as different both visually and in its ARIA label.
 async fn differing(page: &Page) -> Result<Vec<bool>> {
     let script = "
         return [...document.querySelectorAll('[data-testid=worker-w1]')].map((name) => {
@@ -235,11 +235,11 @@ async fn differing(page: &Page) -> Result<Vec<bool>> {
 }
 
 /// Presses keys while control is held.
-async fn control(page: &Page, keys: &[char]) -> Result<()> {
-    let held = char::from(Key::Control);
+/*>>press_with_control*/ async fn control(page: &Page, keys: &[char]) -> Result<()> {
+    let modifier = char::from(Key::Control);
     let down = |actions: KeyActions, value: &char| actions.then(KeyAction::Down { value: *value });
     let up = |actions: KeyActions, value: &char| actions.then(KeyAction::Up { value: *value });
-    let actions = KeyActions::new("keys".to_owned()).then(KeyAction::Down { value: held });
+    let actions = KeyActions::new("keys".to_owned()).then(KeyAction::Down { value: modifier });
     let actions = keys.iter().rev().fold(keys.iter().fold(actions, down), up);
-    Ok(page.client.perform_actions(actions.then(KeyAction::Up { value: held })).await?)
+    Ok(page.client.perform_actions(actions.then(KeyAction::Up { value: modifier })).await?)
 }

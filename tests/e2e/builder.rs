@@ -1,4 +1,4 @@
-//! The builder, as a new user meets it: no YAML, and each action counted.
+//! Tests of the scenario builder as a new user would use it: in a few actions and without writing YAML.
 
 use anyhow::{Result, ensure};
 use fantoccini::actions::{InputSource as _, MOUSE_BUTTON_LEFT, MouseActions, PointerAction};
@@ -13,17 +13,17 @@ async fn enter(page: &Page, id: &str, text: &str) -> Result<()> {
     page.press(&[Key::Enter]).await
 }
 
-async fn search_ends(page: &Page) -> Result<()> {
+/*>>wait_for_search*/ async fn search_ends(page: &Page) -> Result<()> {
     page.find("build-use").await?;
     page.holds("the search ends", "!document.querySelector('[data-testid=build-progress]')").await
 }
 
 #[tokio::test]
-async fn three_servers_with_a_slow_one_are_sized_and_the_link_has_the_answer() -> Result<()> {
+async fn builder_sizes_a_tier_with_a_slow_server_and_shares_the_answer_by_link() -> Result<()> {
     visit("builder_servers", async |page| {
         page.open_and_pause().await?;
-        let more = "nodes.0.count-more";
-        page.click_all(&["new", "template-server", more, more, "build-slow", "build-clients"]).await?;
+        let add_server = "nodes.0.count-more";
+        page.click_all(&["new", "template-server", add_server, add_server, "build-slow", "build-clients"]).await?;
         enter(page, "workload.0.arrivals.poisson.rate", "10").await?;
         page.says("build-tiers", &["10 /s", "server3"]).await?;
         page.says("build-headline", &["server1 is the bottleneck"]).await?;
@@ -37,12 +37,12 @@ async fn three_servers_with_a_slow_one_are_sized_and_the_link_has_the_answer() -
             look(page, &axe, "the builder").await?;
         }
         page.click("share").await?;
-        let reader = page.another().await?;
-        reader.client.goto(page.client.current_url().await?.as_str()).await?;
-        search_ends(&reader).await?;
-        ensure!(reader.says("build-answer", &["The fewest"]).await? == answer);
-        reader.click("build-use").await?;
-        reader.says("build-verdict", &["Met"]).await.map(drop)
+        let second_page = page.another().await?;
+        second_page.client.goto(page.client.current_url().await?.as_str()).await?;
+        search_ends(&second_page).await?;
+        ensure!(second_page.says("build-answer", &["The fewest"]).await? == answer);
+        second_page.click("build-use").await?;
+        second_page.says("build-verdict", &["Met"]).await.map(drop)
     })
     .await
 }
@@ -58,13 +58,13 @@ async fn tiers_and_faults_are_edited_by_mouse_and_keys_and_undone() -> Result<()
         page.says("banner", &["was not made", "cycle"]).await?;
         page.click("dismiss").await?;
 
-        let bar_says = async |words: &str| {
-            let condition = format!("document.querySelector('[data-testid=fault-bar]').ariaLabel.includes('{words}')");
-            page.holds(words, &condition).await
+        let expect_bar_label = async |expected: &str| {
+            let condition = format!("document.querySelector('[data-testid=fault-bar]').ariaLabel.includes('{expected}')");
+            page.holds(expected, &condition).await
         };
-        bar_says("0:15").await?;
-        let is_seen = "getComputedStyle(document.querySelector('[data-testid=fault-bar]')).overflow === 'visible'";
-        page.holds("the name beside the bar to be seen", is_seen).await?;
+        expect_bar_label("0:15").await?;
+        let is_visible = "getComputedStyle(document.querySelector('[data-testid=fault-bar]')).overflow === 'visible'";
+        page.holds("the name beside the bar to be seen", is_visible).await?;
         let duration = Some(Duration::ZERO);
         let width = page.find("scrubber").await?.rectangle().await?.2;
         let drag = MouseActions::new("mouse".to_owned())
@@ -73,12 +73,12 @@ async fn tiers_and_faults_are_edited_by_mouse_and_keys_and_undone() -> Result<()
             .then(PointerAction::MoveBy { duration, x: (width / 4.0).round(), y: 0.0 })
             .then(PointerAction::Up { button: MOUSE_BUTTON_LEFT });
         page.client.perform_actions(drag).await?;
-        bar_says("0:30").await?;
+        expect_bar_label("0:30").await?;
         page.press_with_shift(Key::Right).await?;
-        bar_says("down for 3").await?;
+        expect_bar_label("down for 3").await?;
         page.press_with_control('z').await?;
         page.press_with_control('z').await?;
-        bar_says("0:15").await?;
+        expect_bar_label("0:15").await?;
 
         page.click_all(&["tier-server", "build-crash"]).await?;
         page.size(390, 664).await?;

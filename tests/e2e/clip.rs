@@ -1,4 +1,4 @@
-//! Clips for slides: made in the export sheet, then played and decoded by the browser.
+//! Tests of video clips, which are created in the export dialog and then played and decoded by the browser.
 
 use anyhow::{Result, ensure};
 use serde::Deserialize;
@@ -8,26 +8,26 @@ use switchyard::clock::Time;
 use crate::access::{axe, look};
 use crate::harness::{Page, visit};
 
-/// Keeps what the page would save, as `window.kept`.
-pub const KEEP: &str = "
+/// Script that intercepts a download and stores the file in `window.kept`.
+/*>>CAPTURE_DOWNLOAD*/ pub const KEEP: &str = "
     const make = URL.createObjectURL.bind(URL);
     let last;
     URL.createObjectURL = (blob) => make(last = blob);
     HTMLAnchorElement.prototype.click = function () { window.kept = new File([last], this.download, { type: last.type }); };";
 
-/// What the browser makes of a clip.
+/// Properties of a clip as decoded by the browser.
 #[derive(Debug, Deserialize)]
-struct Played {
+/*>>DecodedClip*/ struct Played {
     name: String,
     bytes: u32,
     width: u32,
     seconds: f64,
-    /// The pixels that differ clearly between the first frame and the last.
+    /// Number of pixels that differ clearly between the first frame and the last.
     changed: u32,
 }
 
 async fn open(page: &Page, seconds: u32) -> Result<()> {
-    // The page's policy allows no video, and needs none: only this test plays one.
+    // The page's Content Security Policy forbids video, because only this test plays one.
     page.chromium("Page.setBypassCSP", json!({ "enabled": true })).await?;
     page.open_at("leader-crash", Time(12_000_000)).await?;
     page.chromium("Page.setBypassCSP", json!({ "enabled": false })).await?;
@@ -36,13 +36,13 @@ async fn open(page: &Page, seconds: u32) -> Result<()> {
     page.choose("clip-length", &seconds.to_string()).await
 }
 
-async fn plays(page: &Page, ending: &str, seconds: u32) -> Result<()> {
-    page.click(&format!("save-{ending}")).await?;
+/*>>save_and_play*/ async fn plays(page: &Page, extension: &str, seconds: u32) -> Result<()> {
+    page.click(&format!("save-{extension}")).await?;
     let is_saved = "return window.kept?.name.endsWith(arguments[0]) || null";
-    page.until("the clip", async || page.ask::<Option<bool>>(is_saved, vec![json!(ending)]).await).await?;
+    page.until("the clip", async || page.ask::<Option<bool>>(is_saved, vec![json!(extension)]).await).await?;
     let played: Played =
         page.ask(&format!("{}\nreturn play(window.kept)", include_str!("clip/play.js")), vec![]).await?;
-    ensure!(played.name.ends_with(&format!("-0-02.000.{ending}")) && played.width == 640, "{played:?}");
+    ensure!(played.name.ends_with(&format!("-0-02.000.{extension}")) && played.width == 640, "{played:?}");
     ensure!((played.seconds - f64::from(seconds)).abs() < 0.01 && played.changed > 500, "{played:?}");
     ensure!(played.bytes < 200_000 * seconds, "{played:?}");
     Ok(())

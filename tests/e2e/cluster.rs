@@ -1,4 +1,4 @@
-//! A Kubernetes cluster on the page: the example with its four questions, the reader's own files, and what is shared of them.
+//! Tests of the Kubernetes cluster view: the built-in example with its four analyses, the user's files, and sharing by link.
 
 use std::fs;
 
@@ -31,12 +31,12 @@ document.querySelector('.page').dispatchEvent(new DragEvent('drop', { bubbles: t
 const SCROLLS_SIDEWAYS: &str =
     "const view = document.querySelector('.kube'); return view.scrollWidth > view.clientWidth";
 
-/// Waits for an answer, in which axe-core finds nothing and which needs no scrolling sideways.
-async fn answers(page: &Page, words: &str) -> Result<()> {
-    page.says("cluster-answer", &[words]).await?;
-    ensure!(!page.ask::<bool>(SCROLLS_SIDEWAYS, Vec::new()).await?, "{words}: it scrolls sideways");
+/// Waits for an answer that contains `expected`, and checks that it is accessible and needs no horizontal scrolling.
+/*>>expect_answer*/ async fn answers(page: &Page, expected: &str) -> Result<()> {
+    page.says("cluster-answer", &[expected]).await?;
+    ensure!(!page.ask::<bool>(SCROLLS_SIDEWAYS, Vec::new()).await?, "{expected}: it scrolls sideways");
     match axe()? {
-        Some(axe) => look(page, &axe, words).await,
+        Some(axe) => look(page, &axe, expected).await,
         None => Ok(()),
     }
 }
@@ -81,7 +81,7 @@ async fn the_example_answers_its_four_questions() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn dropped_files_stay_here_and_are_shared_without_their_names() -> Result<()> {
+async fn dropped_files_stay_local_and_are_anonymised_in_links() -> Result<()> {
     visit("dropped_files_stay_here", async |page| {
         page.open("").await?;
         page.ask::<()>(DROP, vec![json!(["pods.json", PODS]), json!(["nodes.yaml", NODES])]).await?;
@@ -126,7 +126,7 @@ async fn a_folder_is_read_a_bad_dump_is_refused_and_a_dump_still_runs() -> Resul
         open_file(page, "dump.yaml", format!("{NODES}---\n{pods}").as_bytes()).await?;
         page.click("cluster-simulate").await?;
         page.find("worker-acme-2").await?;
-        // Without nodes there is no cluster to ask about, and the pods run on nodes that are made up.
+        // A file without nodes has no cluster to analyse, so its pods are simulated on generated nodes.
         open_file(page, "pods.json", pods.replace("acme-big", "alone").as_bytes()).await?;
         page.find("service-alone").await.map(drop)
     })

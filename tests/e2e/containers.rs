@@ -1,4 +1,4 @@
-//! Containers on the page: a file of services is opened, watched while it starts, and meddled with.
+//! Tests of containers in the playground: opening a file of services, watching them start, and changing them.
 
 use std::fmt::Write as _;
 
@@ -24,11 +24,11 @@ until: 10m
 services: [{name: db, replicas: 2, requests: {cpu: 1}, budget: {min_available: 2}}]
 ";
 
-/// Waits until the box of a service is in this state.
-async fn state(page: &Page, service: &str, wanted: &str) -> Result<()> {
-    page.until(&format!("{service} to be {wanted}"), async || {
-        let found = page.find(&format!("service-{service}")).await?;
-        Ok((found.attr("data-state").await?.as_deref() == Some(wanted)).then_some(()))
+/// Waits until `service` is displayed in the state `expected`.
+/*>>wait_for_state*/ async fn state(page: &Page, service: &str, expected: &str) -> Result<()> {
+    page.until(&format!("{service} to be {expected}"), async || {
+        let element = page.find(&format!("service-{service}")).await?;
+        Ok((element.attr("data-state").await?.as_deref() == Some(expected)).then_some(()))
     })
     .await
 }
@@ -44,7 +44,7 @@ async fn a_compose_file_starts_its_services_in_order() -> Result<()> {
         for service in ["db", "api", "web"] {
             state(page, service, "ready").await?;
         }
-        // Arrows lead along the graph, and Enter looks closer.
+        // The arrow keys move along the dependency graph, and Enter opens the inspector.
         page.click("service-db").await?;
         page.says("inspector", &["db", "postgres"]).await?;
         page.press(&[Key::Right, Key::Enter]).await?;
@@ -53,10 +53,10 @@ async fn a_compose_file_starts_its_services_in_order() -> Result<()> {
         page.says("inspector", &["api-3"]).await?;
         page.click("container-api-1").await?;
         page.says("inspector", &["api-1", "ready", "is placed on"]).await?;
-        let told = page.events("starts on").await?;
+        let events = page.events("starts on").await?;
         let order: Vec<_> =
-            ["db-1", "api-1", "web-1"].iter().map(|name| told.iter().position(|line| line.starts_with(name))).collect();
-        ensure!(order.iter().all(Option::is_some) && order.is_sorted(), "{told:?}");
+            ["db-1", "api-1", "web-1"].iter().map(|name| events.iter().position(|line| line.starts_with(name))).collect();
+        ensure!(order.iter().all(Option::is_some) && order.is_sorted(), "{events:?}");
         Ok(())
     })
     .await
@@ -64,7 +64,7 @@ async fn a_compose_file_starts_its_services_in_order() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_drain_says_what_holds_it_up() -> Result<()> {
+async fn drain_shows_what_blocks_it() -> Result<()> {
     visit("a_drain_says_what_holds_it_up", async |page| {
         page.open("").await?;
         open_file(page, "drain.yaml", DRAIN.as_bytes()).await?;
@@ -84,7 +84,7 @@ async fn a_drain_says_what_holds_it_up() -> Result<()> {
     .await
 }
 
-/// Three workloads, one of which nothing can hold, and another that names a zone where there is none.
+/// Three workloads, of which one is too large for any node and another selects a zone that does not exist.
 const MANIFEST: &str = "
 apiVersion: apps/v1
 kind: Deployment
@@ -107,7 +107,7 @@ spec: {nodeSelector: {zone: nowhere}, containers: [{image: x}]}
   {kind: Node, metadata: {name: two}, status: {allocatable: {cpu: 4, memory: 8Gi, pods: 110}}}]}
 ";
 
-/// Manifests with a fault, and what is said of each: its line, its path and a word about it.
+/// Invalid CPU requests, each with the expected position, path and part of the error message.
 const BAD: &[(&str, [&str; 3])] = &[
     ("cpu: 100x", ["line 9, column 68", "spec.template.spec.containers.0.resources.requests.cpu", "no suffix \"x\""]),
     ("cpu: -1", ["line 9, column 68", "requests.cpu", "-1 is negative"]),
@@ -117,12 +117,12 @@ const BAD: &[(&str, [&str; 3])] = &[
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_manifest_runs_and_what_cannot_be_placed_says_why() -> Result<()> {
+async fn manifest_runs_and_unschedulable_pods_show_the_reason() -> Result<()> {
     visit("a_manifest_runs_and_what_cannot_be_placed_says_why", async |page| {
         page.open("").await?;
         open_file(page, "shop.k8s.yaml", MANIFEST.as_bytes()).await?;
-        for (service, wanted) in [("front", "ready"), ("huge", "starts"), ("elsewhere", "starts")] {
-            state(page, service, wanted).await?;
+        for (service, expected) in [("front", "ready"), ("huge", "starts"), ("elsewhere", "starts")] {
+            state(page, service, expected).await?;
         }
         page.click("service-huge").await?;
         page.click("container-huge-1").await?;
@@ -140,23 +140,23 @@ async fn a_manifest_runs_and_what_cannot_be_placed_says_why() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_bad_manifest_is_refused_at_its_place_while_the_run_stays() -> Result<()> {
+async fn invalid_manifest_is_rejected_with_its_position_and_leaves_the_run_unchanged() -> Result<()> {
     visit("a_bad_manifest_is_refused_at_its_place", async |page| {
         page.open_and_pause().await?;
         let before = page.moment().await?;
-        let mut bombs = String::from("kind: Pod\na0: &a0 [x]\n");
+        let mut alias_bomb = String::from("kind: Pod\na0: &a0 [x]\n");
         for level in 1..5_000 {
-            writeln!(bombs, "a{level}: &a{level} [*a{}]", level - 1)?;
+            writeln!(alias_bomb, "a{level}: &a{level} [*a{}]", level - 1)?;
         }
         let cycle = "services:\n  a: {image: x, depends_on: [b]}\n  b: {image: x, depends_on: [a]}\n";
-        let bad = BAD.iter().map(|(cpu, said)| ("bad.k8s.yaml", MANIFEST.replace("cpu: 100m", cpu), said.to_vec()));
-        let more = [
-            ("bombs.k8s.yaml", bombs, vec!["a63.0", "nested more than 64 deep"]),
+        let bad = BAD.iter().map(|(cpu, expected)| ("bad.k8s.yaml", MANIFEST.replace("cpu: 100m", cpu), expected.to_vec()));
+        let other_cases = [
+            ("bombs.k8s.yaml", alias_bomb, vec!["a63.0", "nested more than 64 deep"]),
             ("cycle.compose.yaml", cycle.to_owned(), vec!["line 2, column 29", "services.a.depends_on", "a → b → a"]),
         ];
-        for (name, text, said) in bad.chain(more) {
+        for (name, text, expected) in bad.chain(other_cases) {
             open_file(page, name, text.as_bytes()).await?;
-            page.says("banner", &[&[&*format!("{name} was not opened")], &said[..]].concat()).await?;
+            page.says("banner", &[&[&*format!("{name} was not opened")], &expected[..]].concat()).await?;
             ensure!(page.moment().await? == before, "{name} touched the run");
             page.click("dismiss").await?;
         }

@@ -1,5 +1,4 @@
-//! The snippet after what people paste it into: converters of Markdown, and the editor of many course systems. Each is the
-//! real program, fetched once; one that cannot be had is reported as missing.
+//! Tests that the embed snippet survives Markdown converters and TinyMCE, the editor of many learning management systems. The real programs are used and are downloaded once; an unavailable one is reported as missing.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
@@ -23,14 +22,14 @@ use xtask::{
 use crate::embed::Host;
 use crate::harness::{Page, root, visit};
 
-/// The snippet in a lesson.
+/// Returns a Markdown lesson that contains the embed snippet.
 fn lesson(site: &str) -> Result<String> {
-    let asked = [("scenario", "leader-crash"), ("views", "stage,lanes"), ("at", "3s"), ("language", "en")];
-    let value = |key: &str| asked.iter().find(|(name, _)| *name == key).map(|(_, value)| (*value).to_owned());
-    let wanted = EmbedOptions::read(value).map_err(|error| anyhow::anyhow!(error))?;
+    let parameters = [("scenario", "leader-crash"), ("views", "stage,lanes"), ("at", "3s"), ("language", "en")];
+    let value = |key: &str| parameters.iter().find(|(name, _)| *name == key).map(|(_, value)| (*value).to_owned());
+    let options = EmbedOptions::read(value).map_err(|error| anyhow::anyhow!(error))?;
     let snippet = Snippet {
         form: SnippetForm::Element,
-        options: &wanted,
+        options: &options,
         height: None,
         site,
         title: "\"Five\" nodes & a <crash>",
@@ -41,7 +40,7 @@ fn lesson(site: &str) -> Result<String> {
     Ok(format!("# A lesson\n\nSome *words* before.\n\n{}\nSome words after.\n", snippet.markup()))
 }
 
-/// What a program makes of a text; nothing when it is not there.
+/// Pipes `text` through `command` and returns the output, or `None` if the program is not installed.
 fn converted(text: &str, command: &mut Command) -> Result<Option<String>> {
     let name = command.get_program().to_string_lossy().into_owned();
     if on_path(&name).is_none() {
@@ -55,28 +54,28 @@ fn converted(text: &str, command: &mut Command) -> Result<Option<String>> {
     Ok(Some(String::from_utf8(output.stdout)?))
 }
 
-/// The lesson after every converter that there is.
+/// Returns the HTML that each available converter produces from `text`, by converter name.
 fn outputs(text: &str, packages: Option<&Path>) -> Result<BTreeMap<String, String>> {
-    let mut all = BTreeMap::new();
+    let mut html_by_converter = BTreeMap::new();
     if let Some(packages) = packages {
         let script = root()?.join("tests/e2e/converters/convert.mjs");
-        if let Some(said) = converted(text, Command::new("node").arg(script).arg(packages))? {
-            all.extend(serde_json::from_str::<BTreeMap<String, String>>(&said)?);
+        if let Some(stdout) = converted(text, Command::new("node").arg(script).arg(packages))? {
+            html_by_converter.extend(serde_json::from_str::<BTreeMap<String, String>>(&stdout)?);
         }
     }
     if let Some(folder) = needed("Python-Markdown", tools::python_markdown()?) {
         let mut python = Command::new("python3");
         python.args(["-m", "markdown", "-x", "extra", "-x", "smarty"]).env("PYTHONPATH", folder);
-        all.extend(converted(text, &mut python)?.map(|html| ("Python-Markdown".to_owned(), html)));
+        html_by_converter.extend(converted(text, &mut python)?.map(|html| ("Python-Markdown".to_owned(), html)));
     }
     for format in ["markdown", "commonmark_x"] {
         let html = converted(text, Command::new("pandoc").args(["-f", format, "-t", "html5"]))?;
-        all.extend(html.map(|html| (format!("pandoc {format}"), html)));
+        html_by_converter.extend(html.map(|html| (format!("pandoc {format}"), html)));
     }
-    Ok(all)
+    Ok(html_by_converter)
 }
 
-/// What the editor gives back, set up as Moodle does it.
+/// Returns `html` after a round trip through TinyMCE, configured as in Moodle.
 async fn edited(page: &Page, packages: &Path, html: &str) -> Result<String> {
     let editor = Server::start(&packages.join("node_modules/tinymce"), 0)?;
     let head = format!("<script src=\"{}tinymce.min.js\"></script>", editor.address());
@@ -93,7 +92,7 @@ async fn edited(page: &Page, packages: &Path, html: &str) -> Result<String> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_snippet_lives_after_converters_and_editors() -> Result<()> {
+async fn snippet_works_after_converters_and_editors() -> Result<()> {
     visit("a_snippet_lives_after_converters", async |page| {
         let text = lesson(&page.address)?;
         let packages = needed("npm", tools::node_modules()?.and_then(|modules| Some(modules.parent()?.to_owned())));
@@ -106,7 +105,7 @@ async fn a_snippet_lives_after_converters_and_editors() -> Result<()> {
         let sections = outputs.iter().map(|(name, html)| format!("<section title=\"{name}\">{html}</section>"));
         let host = Host::serve("converters", "", &sections.collect::<String>())?;
         page.client.goto(&host.server.address()).await?;
-        // One after the other: each is a whole program.
+        // Start the figures one at a time, because each loads the whole application.
         let start = "const done = arguments[0]; (async () => {
             const said = {};
             for (const section of document.querySelectorAll('section')) {
@@ -120,13 +119,13 @@ async fn a_snippet_lives_after_converters_and_editors() -> Result<()> {
             }
             return said;
           })().then(done, (error) => done(String(error)));";
-        let said: Value = page.client.execute_async(start, Vec::new()).await?;
+        let results: Value = page.client.execute_async(start, Vec::new()).await?;
         for name in outputs.keys() {
             let expected = json!([true, "\"Five\" nodes & a <crash>", "3s", false]);
-            ensure!(said[name] == expected, "{name}: {} instead of {expected}, of {}", said[name], outputs[name]);
+            ensure!(results[name] == expected, "{name}: {} instead of {expected}, of {}", results[name], outputs[name]);
         }
         println!("It lives after {}.", outputs.keys().map(String::as_str).collect::<Vec<_>>().join(", "));
-        // What editors and converters have to say themselves is theirs.
+        // Discard console errors, which the editors and converters may cause themselves.
         page.complaints().await.map(drop)
     })
     .await

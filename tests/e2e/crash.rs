@@ -1,4 +1,4 @@
-//! The first thing that the page invites to: crash a worker, see that no task is lost, and go back in time.
+//! Tests the first experiment that the page suggests: crash a worker, see that no task is lost, and rewind.
 
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;
@@ -12,7 +12,7 @@ use crate::{
 async fn the_tasks_of_a_crashed_worker_finish_elsewhere_and_scrubbing_shows_them_again() -> Result<()> {
     visit("the_tasks_of_a_crashed_worker", async |page| {
         page.open_and_pause().await?;
-        let (share, before, victim) = find_busy_worker(page).await?;
+        let (fraction, before, victim) = find_busy_worker(page).await?;
         let lost: Vec<&String> = victim.running.iter().chain(&victim.waiting).collect();
 
         crash(page, &victim.name).await?;
@@ -24,9 +24,9 @@ async fn the_tasks_of_a_crashed_worker_finish_elsewhere_and_scrubbing_shows_them
             page.event(&format!("{task} is done")).await?;
         }
         page.press(&[Key::Escape]).await?;
-        // A key on the scrubber, below, leads a twentieth of four minutes on: that has to be known by then.
-        let far = before.seconds() + 13.0;
-        page.until("more time to pass", async || Ok((page.moment().await?.seconds() > far).then_some(()))).await?;
+        // An arrow key on the scrubber (pressed below) advances by 12 s, a twentieth of four minutes, so the run must get that far first.
+        let target_seconds = before.seconds() + 13.0;
+        page.until("more time to pass", async || Ok((page.moment().await?.seconds() > target_seconds).then_some(()))).await?;
         page.play(false).await?;
         finished_once_elsewhere(page, &lost, &victim.name).await?;
         let after = page.moment().await?;
@@ -34,8 +34,8 @@ async fn the_tasks_of_a_crashed_worker_finish_elsewhere_and_scrubbing_shows_them
         ensure!(after.count("completed")? > before.count("completed")?, "{after:?}");
         ensure!(after.count("arrived")? == standing(&after)?, "tasks are missing: {after:?}");
 
-        // Back by a click on the scrubber, and by keys.
-        page.scrub(share).await?;
+        // Rewind by clicking the scrubber, and then with the keyboard.
+        page.scrub(fraction).await?;
         shows(page, &before).await?;
         focus_scrubber(page).await?;
         page.press(&[Key::Right]).await?;
@@ -43,27 +43,27 @@ async fn the_tasks_of_a_crashed_worker_finish_elsewhere_and_scrubbing_shows_them
         page.press(&[Key::Left]).await?;
         shows(page, &before).await?;
 
-        // And forward again to the same numbers.
+        // Seeking forward again must restore the same counts.
         page.press(&[Key::End]).await?;
         shows(page, &after).await
     })
     .await
 }
 
-/// Scrubs to a moment before the scripted faults at which some worker runs a task while others wait there.
+/// Seeks to a time before the scripted faults at which a worker has both running and queued tasks. Returns the fraction of the timeline, the page's state and that worker.
 async fn find_busy_worker(page: &Page) -> Result<(f64, Moment, Worker)> {
-    let mut share = 0.01;
+    let mut fraction = 0.01;
     page.until("a busy worker", async || {
-        share += 0.004;
-        let moment = page.scrub(share).await?;
+        fraction += 0.004;
+        let snapshot = page.scrub(fraction).await?;
         let busy = |worker: &&Worker| worker.health == "up" && !worker.running.is_empty() && !worker.waiting.is_empty();
-        let worker = moment.workers.iter().find(busy).cloned();
-        Ok(worker.map(|worker| (share, moment, worker)))
+        let worker = snapshot.workers.iter().find(busy).cloned();
+        Ok(worker.map(|worker| (fraction, snapshot, worker)))
     })
     .await
 }
 
-/// Crashes a worker by clicks while time passes: so slowly that it still has the tasks that were seen there.
+/// Crashes `worker` by clicking during playback, at a speed so low that the worker still has the same tasks.
 async fn crash(page: &Page, worker: &str) -> Result<()> {
     page.set_speed("-", "1/1000×").await?;
     page.click(&format!("worker-{worker}")).await?;
@@ -71,14 +71,14 @@ async fn crash(page: &Page, worker: &str) -> Result<()> {
     page.play(true).await?;
     page.click("crash").await?;
     page.until("the crash", async || {
-        let moment = page.moment().await?;
-        let card = moment.worker(worker)?;
-        Ok((moment.playing && card.health == "crashed" && card.running.is_empty()).then_some(()))
+        let snapshot = page.moment().await?;
+        let card = snapshot.worker(worker)?;
+        Ok((snapshot.playing && card.health == "crashed" && card.running.is_empty()).then_some(()))
     })
     .await
 }
 
-/// Every one of these tasks was done once, on another worker.
+/// Checks that each of `tasks` completed exactly once, on a worker other than `crashed`.
 async fn finished_once_elsewhere(page: &Page, tasks: &[&String], crashed: &str) -> Result<()> {
     for task in tasks {
         let done = page.events(&format!("{task} is done")).await?;
@@ -86,24 +86,24 @@ async fn finished_once_elsewhere(page: &Page, tasks: &[&String], crashed: &str) 
         let finished = page.events(&format!("{task} is finished on ")).await?;
         let elsewhere = !finished.iter().any(|line| line.ends_with(&format!(" {crashed}")));
         ensure!(finished.len() == 1 && elsewhere, "{task} did not finish once and elsewhere: {finished:?}");
-        let given = page.events(&format!("{task} is assigned to ")).await?;
-        let anew = given.last().is_some_and(|line| line.ends_with(&format!(", attempt {}", given.len())));
-        ensure!(given.len() > 1 && anew, "the attempts of {task} are not counted: {given:?}");
+        let assignments = page.events(&format!("{task} is assigned to ")).await?;
+        let has_attempt_number = assignments.last().is_some_and(|line| line.ends_with(&format!(", attempt {}", assignments.len())));
+        ensure!(assignments.len() > 1 && has_attempt_number, "the attempts of {task} are not counted: {assignments:?}");
     }
     Ok(())
 }
 
-/// The sum of where tasks stand.
-fn standing(moment: &Moment) -> Result<u32> {
-    let places = ["submitting", "waiting", "running", "completed", "rejected"];
-    places.into_iter().map(|place| moment.count(place)).sum()
+/// Returns the sum of the task counts over all states.
+/*>>total_tasks*/ fn standing(snapshot: &Moment) -> Result<u32> {
+    let states = ["submitting", "waiting", "running", "completed", "rejected"];
+    states.into_iter().map(|state| snapshot.count(state)).sum()
 }
 
-/// The page comes to show exactly this.
-async fn shows(page: &Page, wanted: &Moment) -> Result<()> {
-    let shown = async || Ok(Some(page.moment().await?).filter(|moment| moment == wanted));
-    let waited = page.until(&wanted.time, shown).await;
-    ensure!(waited.is_ok(), "expected {wanted:?}, and the page shows {:?}", page.moment().await?);
+/// Waits until the page's state equals `expected`.
+/*>>wait_for_snapshot*/ async fn shows(page: &Page, expected: &Moment) -> Result<()> {
+    let shown = async || Ok(Some(page.moment().await?).filter(|snapshot| snapshot == expected));
+    let waited = page.until(&expected.time, shown).await;
+    ensure!(waited.is_ok(), "expected {expected:?}, and the page shows {:?}", page.moment().await?);
     Ok(())
 }
 

@@ -1,4 +1,4 @@
-//! Databases: one that the page saves is the one that is made natively, and one that it opens shows its runs and sweeps.
+//! Tests of SQLite files: the page saves the same bytes as native code, and shows the runs and sweeps of a file that it opens.
 
 use anyhow::{Context, Result, anyhow, ensure};
 use switchyard::clock::Time;
@@ -24,7 +24,7 @@ async fn a_run_is_saved_as_a_database_and_opened_from_it() -> Result<()> {
         let _: bool = page.ask(CATCH, vec![]).await?;
         page.type_text("w").await?;
         let (name, _, size, text) = saved(page, "save-db").await?;
-        let file = save("leader-crash", &scenario.clone().into(), at).map_err(|why| anyhow!("{why:?}"))?;
+        let file = save("leader-crash", &scenario.clone().into(), at).map_err(|error| anyhow!("{error:?}"))?;
         ensure!(size as usize == file.len() && text == String::from_utf8_lossy(&file), "{name} has other bytes");
 
         page.open("").await?;
@@ -45,12 +45,12 @@ async fn a_run_is_saved_as_a_database_and_opened_from_it() -> Result<()> {
 async fn a_sweep_is_shown_with_its_intervals_and_its_winner() -> Result<()> {
     visit("a_sweep_is_shown_with_its_intervals_and_its_winner", async |page| {
         let estimate = |setting, mean: f64, difference: [_; 3], wins| {
-            let own = [Integer(1), Text("wait_mean"), Text(setting), Integer(9)];
+            let leading_columns = [Integer(1), Text("wait_mean"), Text(setting), Integer(9)];
             let interval = [mean, mean - 0.5, mean + 0.5].map(Real);
-            [&own[..], &interval, &[Text("sjf")], &difference, &[Integer(wins)]].concat()
+            [&leading_columns[..], &interval, &[Text("sjf")], &difference, &[Integer(wins)]].concat()
         };
         let estimates = vec![estimate("fcfs", 4.0, [2.0, 1.75, 2.25].map(Real), 0), estimate("sjf", 2.0, [Null; 3], 1)];
-        // The page reads no SQL.
+        // The page ignores the tables' SQL definitions, so they can be empty.
         let mut writer = Writer::default();
         for empty in ["runs", "documents", "claims", "trial_rows"] {
             writer.table(empty, "", &[], &[]);

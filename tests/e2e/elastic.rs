@@ -1,4 +1,4 @@
-//! Autoscalers have their charts, and a race over their settings has its frontier.
+//! Tests of the autoscaler charts, and of the Pareto frontier in a race between autoscaler settings.
 
 use crate::harness::visit;
 use crate::resilience::{is_accessible, open_at};
@@ -13,9 +13,9 @@ async fn node_pools_have_their_charts_and_their_frontier() -> Result<()> {
         page.type_text("v").await?;
         page.says("lane-1-name", &["target: 40"]).await?;
         page.says("race-verdict", &["On the Pareto frontier"]).await?;
-        let places =
+        let count_positions =
             "return new Set([...document.querySelectorAll('.frontier .letter')].map(dot => dot.style.left)).size";
-        ensure!(page.ask::<u32>(places, Vec::new()).await? > 2, "the lanes have the same bill");
+        ensure!(page.ask::<u32>(count_positions, Vec::new()).await? > 2, "the lanes have the same bill");
         is_accessible(page, "the frontier").await
     })
     .await

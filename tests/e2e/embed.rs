@@ -1,4 +1,4 @@
-//! Figures in pages of another origin: the element, the frame, and what is left where neither may run.
+//! Tests of figures embedded in a page of another origin: the custom element, the iframe, and the fallback when neither can run.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
@@ -18,7 +18,7 @@ pub struct Host {
 }
 
 impl Host {
-    /// Serves a page of these parts.
+    /// Serves an HTML page with the given `head` and `body`.
     pub fn serve(name: &str, head: &str, body: &str) -> Result<Self> {
         let folder = scratch()?.join(format!("host-{name}"));
         fs::create_dir_all(&folder)?;
@@ -32,13 +32,13 @@ impl Host {
 
 impl Drop for Host {
     fn drop(&mut self) {
-        // What is left would only be in the way of the next run.
+        // Leftover files would interfere with the next run.
         let _ = fs::remove_dir_all(&self.folder);
     }
 }
 
-/// What the element in the page says and does, one call after another.
-pub async fn figure(page: &Page, call: &str) -> Result<Value> {
+/// Evaluates the method `call` on the page's figure element, and returns `{ value }` or `{ error }`.
+/*>>call_figure*/ pub async fn figure(page: &Page, call: &str) -> Result<Value> {
     let script = format!(
         "const done = arguments[0];
          const figure = document.querySelector('switchyard-figure') ?? document.querySelector('div[data-switchyard]').figure;
@@ -49,26 +49,26 @@ pub async fn figure(page: &Page, call: &str) -> Result<Value> {
 
 fn element(page: &Page, attributes: &str) -> String {
     let script = format!("<script type=\"module\" src=\"{}figure.js\"></script>", page.address);
-    let hear = "<script>window.heard = {}; for (const name of ['ready', 'event', 'solved', 'error'])
+    let listeners = "<script>window.heard = {}; for (const name of ['ready', 'event', 'solved', 'error'])
         addEventListener(name, (event) => { if (event.detail) (heard[name] ??= []).push(event.detail); }, true);</script>";
-    format!("{hear}{script}<switchyard-figure {attributes}><p id=\"still\">A still picture</p></switchyard-figure>")
+    format!("{listeners}{script}<switchyard-figure {attributes}><p id=\"still\">A still picture</p></switchyard-figure>")
 }
 
 #[tokio::test]
-async fn a_page_of_another_origin_shows_a_figure_steers_it_and_hears_of_it() -> Result<()> {
+async fn cross_origin_page_shows_and_controls_a_figure_and_receives_its_events() -> Result<()> {
     visit("a_page_of_another_origin_shows_a_figure", async |page| {
         let host = Host::serve("element", "", &element(page, "scenario=\"leader-crash\" views=\"stage,events\" at=\"1s\""))?;
         page.client.goto(&host.server.address()).await?;
         page.until("the element", async || Ok(page.ask::<bool>("return !!customElements.get('switchyard-figure')", vec![]).await?.then_some(()))).await?;
-        // Nothing of the program is fetched before the figure is started.
+        // No application code is fetched before the figure is started.
         let fetched = "return performance.getEntriesByType('resource').filter((entry) => entry.name.includes('wasm') || entry.name.includes('embed')).length";
         ensure!(page.ask::<u32>(fetched, vec![]).await? == 0);
         page.ask::<()>("document.querySelector('switchyard-figure').shadowRoot.querySelector('button').click()", vec![]).await?;
         page.until("the figure", async || Ok(page.ask::<bool>("return !!heard.ready", vec![]).await?.then_some(()))).await?;
-        let [wanted, given]: [f64; 2] = page
+        let [expected, actual]: [f64; 2] = page
             .ask("const frame = document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe'); return [(innerWidth < 1024 ? 540 : 440) + 264 + 76 + 44, frame.clientHeight]", vec![])
             .await?;
-        ensure!((given - wanted).abs() < 4.0, "{given} instead of {wanted} pixels high");
+        ensure!((actual - expected).abs() < 4.0, "{actual} instead of {expected} pixels high");
 
         let state = figure(page, "state()").await?["value"].take();
         ensure!(state["playing"] == json!(false) && state["view"]["now"] == json!("1s"), "{state}");
@@ -77,11 +77,11 @@ async fn a_page_of_another_origin_shows_a_figure_steers_it_and_hears_of_it() -> 
         let later = figure(page, "seek('3s')").await?["value"].take();
         ensure!(later["view"]["workers"][0]["health"] == json!("crashed"), "{}", later["view"]["workers"][0]);
         ensure!(figure(page, "act('smash: w1')").await?["error"].as_str().is_some_and(|error| error.contains("act: ")));
-        let told = "return (heard.event ?? []).map((event) => JSON.stringify(event)).filter((event) => event.includes('node_crashed')).length";
-        ensure!(page.ask::<u32>(told, vec![]).await? == 1, "one crash is told once");
-        let again = figure(page, "reset()").await?["value"].take();
-        ensure!(again["fingerprint"] == state["fingerprint"], "{again}");
-        // The address of the page stays its own.
+        let count_crashes = "return (heard.event ?? []).map((event) => JSON.stringify(event)).filter((event) => event.includes('node_crashed')).length";
+        ensure!(page.ask::<u32>(count_crashes, vec![]).await? == 1, "one crash is told once");
+        let after_reset = figure(page, "reset()").await?["value"].take();
+        ensure!(after_reset["fingerprint"] == state["fingerprint"], "{after_reset}");
+        // The figure must not change the host page's URL.
         ensure!(page.client.current_url().await?.fragment().is_none());
         Ok(())
     })
@@ -90,7 +90,7 @@ async fn a_page_of_another_origin_shows_a_figure_steers_it_and_hears_of_it() -> 
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_frame_takes_the_same_as_parameters_and_says_how_high_it_wants_to_be() -> Result<()> {
+async fn iframe_takes_options_from_its_url_and_reports_its_height() -> Result<()> {
     visit("a_frame_takes_the_same_as_parameters", async |page| {
         let frame = format!("{}embed/?scenario=three-nodes-fcfs&views=gantt&controls=no&theme=dark&language=zh", page.address);
         let body = format!("<script>window.heard = []; addEventListener('message', (event) => heard.push(event.data))</script><iframe src=\"{frame}\" title=\"figure\" width=\"700\"></iframe>");
@@ -118,7 +118,7 @@ async fn a_frame_takes_the_same_as_parameters_and_says_how_high_it_wants_to_be()
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn where_frames_are_forbidden_the_still_picture_stays_and_says_why() -> Result<()> {
+async fn figure_keeps_its_still_picture_and_shows_the_reason_when_frames_are_forbidden() -> Result<()> {
     visit("where_frames_are_forbidden", async |page| {
         let policy = "<meta http-equiv=\"Content-Security-Policy\" content=\"frame-src 'none'\">";
         let host = Host::serve("forbidden", policy, &element(page, "scenario=\"leader-crash\""))?;
@@ -133,7 +133,7 @@ async fn where_frames_are_forbidden_the_still_picture_stays_and_says_why() -> Re
             .await?;
         ensure!(reason.contains("content security policy"), "{reason}");
         ensure!(page.ask::<bool>("return document.getElementById('still').checkVisibility()", vec![]).await?);
-        // What the browser says of it is what was meant.
+        // The browser's console errors about the blocked frame are expected.
         page.complaints().await.map(drop)
     })
     .await
@@ -143,14 +143,14 @@ async fn where_frames_are_forbidden_the_still_picture_stays_and_says_why() -> Re
 #[ignore = "with --all"]
 async fn an_old_browser_gets_a_sentence_and_the_still_picture() -> Result<()> {
     visit("an_old_browser", async |page| {
-        // As a browser before the styles that the pages need.
+        // Imitate a browser that lacks the CSS features that the pages need.
         let old = json!({ "source": "CSS.supports = () => false" });
         page.chromium("Page.addScriptToEvaluateOnNewDocument", old).await?;
         page.client.goto(&format!("{}embed/#scenario=leader-crash", page.address)).await?;
         let shown = "const box = document.getElementById('failed'); const image = box?.querySelector('img');
             return image?.naturalWidth > 400 && box.checkVisibility() ? box.innerText : null";
-        let words = page.until("the picture", async || page.ask::<Option<String>>(shown, vec![]).await).await?;
-        ensure!(words.contains("too old") && words.contains("Firefox 121"), "{words}");
+        let message = page.until("the picture", async || page.ask::<Option<String>>(shown, vec![]).await).await?;
+        ensure!(message.contains("too old") && message.contains("Firefox 121"), "{message}");
         ensure!(page.text("time").await?.is_none(), "the program runs all the same");
         Ok(())
     })
@@ -221,7 +221,7 @@ async fn a_figure_fits_its_slide_passes_its_keys_on_and_follows_a_dark_switch() 
 #[ignore = "with --all"]
 async fn a_figure_whose_frame_stays_silent_fails_with_an_error_event() -> Result<()> {
     visit("a_silent_frame", async |page| {
-        // A frame that its host forbids is as silent as one without scripts. The 20 s of waiting are cut short.
+        // A sandboxed frame without scripts sends no messages, just like one blocked by `X-Frame-Options`. The 20 s timeout is shortened.
         let head = "<script>const wait = setTimeout, make = document.createElement.bind(document);
             setTimeout = (work, ms) => wait(work, Math.min(ms, 300));
             document.createElement = (name) => Object.assign(make(name), name === 'iframe' ? { sandbox: '' } : {})</script>";
@@ -235,7 +235,7 @@ async fn a_figure_whose_frame_stays_silent_fails_with_an_error_event() -> Result
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_figure_tells_its_events_while_it_plays() -> Result<()> {
+async fn figure_emits_events_during_playback() -> Result<()> {
     visit("events_while_playing", async |page| {
         let host = Host::serve("playing", "", &element(page, "scenario=\"leader-crash\""))?;
         page.client.goto(&host.server.address()).await?;

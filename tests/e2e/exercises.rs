@@ -1,5 +1,4 @@
-//! The released exercises solved by a pointer alone, a mouse's and a finger's: in its lesson, in a figure by itself, and on the
-//! playground. Nothing is typed, and nothing is called that a reader could not press.
+//! Solves the released exercises by mouse and by touch: in a lesson, in a standalone figure, and in the playground. The solutions use no keyboard, and only controls that a user can press.
 
 use std::time::Duration;
 
@@ -10,7 +9,7 @@ use tokio::time::sleep;
 
 use crate::harness::{Page, few, visit};
 
-/// One way to solve each: moments as shares of the timeline, and what is pressed then.
+/// One solution per exercise. Each step is a time to seek to (`5s`), a selection (`id=value`) or the test ID of a button.
 const SOLUTIONS: [(&str, &[&str]); 8] = [
     ("queues", &["5s", "task-node=server", "do-pause", "16s", "do-resume"]),
     ("starvation", &["task-queue-policy=priority", "task-queue-policy-aging_interval=3s", "task-apply"]),
@@ -32,29 +31,29 @@ const SOLUTIONS: [(&str, &[&str]); 8] = [
     ("once", &["5.5s", "task-node=w2", "do-pause", "9s", "do-resume", "12s", "task-node=n3", "do-crash"]),
 ];
 
-/// What points.
+/// The pointing device.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Pointer {
     Mouse,
     Finger,
 }
 
-/// Where the figure is.
+/// The kind of page that shows the exercise.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Place {
+/*>>PageKind*/ enum Place {
     Lesson,
     Figure,
     Playground,
 }
 
-/// The document of the figure: a lesson's figure is a frame of the same site.
-const INNER: &str =
+/// Script prelude that finds the figure's document, which in a lesson is a same-origin iframe.
+/*>>FIGURE_PRELUDE*/ const INNER: &str =
     "const frame = document.querySelector('.exercise switchyard-figure')?.shadowRoot.querySelector('iframe');
     const inner = frame ? frame.contentDocument : document;
     const one = (id) => inner.querySelector(`[data-testid=\"${id}\"]`);";
 
-/// Where something is in the window, once it is in sight and can be pressed there.
-const WHERE: &str = "
+/// Script that scrolls an element into view and returns its window coordinates, or `null` if it cannot be pressed yet.
+/*>>LOCATE_ELEMENT*/ const WHERE: &str = "
     const element = one(arguments[0]);
     if (!element || element.getAttribute('aria-disabled') === 'true') return null;
     element.scrollIntoView({ block: 'center', inline: 'center', behavior: 'instant' });
@@ -66,17 +65,17 @@ const WHERE: &str = "
     return [x + outer.left, y + outer.top];";
 
 impl Pointer {
-    async fn press(self, page: &Page, id: &str, share: f64) -> Result<()> {
+    async fn press(self, page: &Page, id: &str, fraction: f64) -> Result<()> {
         let script = format!("{INNER}{WHERE}");
-        // A frame grows with what is in it: what is pressed has to have come to rest.
+        // An iframe grows with its content, so wait until the target has stopped moving.
         let mut before = None;
-        let place = async || {
+        let stable_position = async || {
             sleep(Duration::from_millis(150)).await;
-            let now = page.ask::<Option<(f64, f64)>>(&script, vec![json!(id), json!(share)]).await?;
-            let rests = now.is_some() && std::mem::replace(&mut before, now) == now;
-            Ok(now.filter(|_| rests))
+            let now = page.ask::<Option<(f64, f64)>>(&script, vec![json!(id), json!(fraction)]).await?;
+            let is_stable = now.is_some() && std::mem::replace(&mut before, now) == now;
+            Ok(now.filter(|_| is_stable))
         };
-        let (x, y) = page.until(&format!("{id} to be pressed"), place).await?;
+        let (x, y) = page.until(&format!("{id} to be pressed"), stable_position).await?;
         match self {
             Self::Mouse => {
                 for kind in ["mouseMoved", "mousePressed", "mouseReleased"] {
@@ -94,26 +93,26 @@ impl Pointer {
     }
 }
 
-/// Does one thing of a solution.
-async fn deed(page: &Page, pointer: Pointer, deed: &str) -> Result<()> {
-    if let Some((id, value)) = deed.split_once('=') {
-        // The list of a chooser is the browser's own: what it does with a choice.
+/// Performs one step of a solution.
+/*>>perform_step*/ async fn deed(page: &Page, pointer: Pointer, step: &str) -> Result<()> {
+    if let Some((id, value)) = step.split_once('=') {
+        // The browser draws the list of a `<select>` natively, so imitate the effect of choosing an option.
         let script = format!(
             "{INNER} const chooser = one(arguments[0]); if (![...chooser?.options ?? []].some((option) => option.value === arguments[1])) return null;
              chooser.value = arguments[1]; chooser.dispatchEvent(new Event('change', {{ bubbles: true }})); return true;"
         );
         let chosen = async || page.ask::<Option<bool>>(&script, vec![json!(id), json!(value)]).await;
-        return page.until(deed, chosen).await.map(drop);
+        return page.until(step, chosen).await.map(drop);
     }
-    let Some(seconds) = deed.strip_suffix('s').and_then(|text| text.parse::<f64>().ok()) else {
-        return pointer.press(page, deed, if deed.starts_with("worker-") { 0.3 } else { 0.5 }).await;
+    let Some(seconds) = step.strip_suffix('s').and_then(|text| text.parse::<f64>().ok()) else {
+        return pointer.press(page, step, if step.starts_with("worker-") { 0.3 } else { 0.5 }).await;
     };
-    let reach = format!("{INNER} return Number(one('scrubber')?.getAttribute('aria-valuemax')) || null");
-    let reach = page.until("the timeline", async || page.ask::<Option<f64>>(&reach, vec![]).await).await?;
-    pointer.press(page, "scrubber", seconds * 1_000.0 / reach).await?;
+    let read_duration = format!("{INNER} return Number(one('scrubber')?.getAttribute('aria-valuemax')) || null");
+    let duration_ms = page.until("the timeline", async || page.ask::<Option<f64>>(&read_duration, vec![]).await).await?;
+    pointer.press(page, "scrubber", seconds * 1_000.0 / duration_ms).await?;
     let now = format!("{INNER} return Number(one('scrubber').getAttribute('aria-valuenow'))");
-    let there = async || Ok(((page.ask::<f64>(&now, vec![]).await? / 1_000.0 - seconds).abs() < 0.5).then_some(()));
-    page.until(deed, there).await
+    let has_arrived = async || Ok(((page.ask::<f64>(&now, vec![]).await? / 1_000.0 - seconds).abs() < 0.5).then_some(()));
+    page.until(step, has_arrived).await
 }
 
 async fn code(page: &Page) -> Result<String> {
@@ -121,29 +120,29 @@ async fn code(page: &Page) -> Result<String> {
     page.until("the code", async || page.ask::<Option<String>>(&code, vec![]).await).await
 }
 
-/// Does these things of a solution.
-pub async fn with_mouse(page: &Page, deeds: &[&str]) -> Result<()> {
-    for one in deeds {
-        deed(page, Pointer::Mouse, one).await.with_context(|| format!("at {one}"))?;
+/// Performs the `steps` of a solution with the mouse.
+pub async fn with_mouse(page: &Page, steps: &[&str]) -> Result<()> {
+    for step in steps {
+        deed(page, Pointer::Mouse, step).await.with_context(|| format!("at {step}"))?;
     }
     Ok(())
 }
 
-/// Runs to the end, and gives the completion code.
-pub async fn finished(page: &Page) -> Result<String> {
+/// Runs to the end and returns the completion code.
+/*>>finish_exercise*/ pub async fn finished(page: &Page) -> Result<String> {
     with_mouse(page, &["task-finish"]).await?;
     code(page).await
 }
 
-async fn solve(page: &Page, place: Place, pointer: Pointer, key: &str, solution: &[&str]) -> Result<()> {
+async fn solve(page: &Page, page_kind: Place, pointer: Pointer, key: &str, solution: &[&str]) -> Result<()> {
     page.client.goto("about:blank").await?;
-    let path = match place {
+    let path = match page_kind {
         Place::Lesson => format!("learn/en/{key}.html#exercise"),
         Place::Figure => format!("embed/?exercise={key}"),
         Place::Playground => format!("play/?exercise={key}"),
     };
     page.client.goto(&format!("{}{path}", page.address)).await?;
-    if place == Place::Lesson {
+    if page_kind == Place::Lesson {
         let start = "document.querySelector('.exercise switchyard-figure').scrollIntoView(); document.querySelector('.exercise switchyard-figure').start()";
         page.client.execute(start, vec![]).await?;
     }
@@ -155,13 +154,13 @@ async fn solve(page: &Page, place: Place, pointer: Pointer, key: &str, solution:
         })
         .await?;
     ensure!(before.iter().all(|mark| mark == "open"), "before anything was done: {before:?}");
-    // What is done at one moment is done while time stands still.
+    // Pause, so that consecutive steps happen at the same simulated time.
     let playing = format!("{INNER} return inner.querySelector('.page').dataset.playing === 'true'");
     if page.ask::<bool>(&playing, vec![]).await? {
         pointer.press(page, "play", 0.5).await?;
     }
-    for one in solution {
-        deed(page, pointer, one).await.with_context(|| format!("at {one}"))?;
+    for step in solution {
+        deed(page, pointer, step).await.with_context(|| format!("at {step}"))?;
     }
     let marks: Vec<String> = page.ask(&goals, vec![]).await?;
     ensure!(marks.last().is_some_and(|mark| mark == "open"), "the end is still to be seen: {marks:?}");
@@ -171,21 +170,21 @@ async fn solve(page: &Page, place: Place, pointer: Pointer, key: &str, solution:
     ensure!(solved.exercise.key == key, "{code}");
     let after: Vec<String> = page.ask(&goals, vec![]).await?;
     ensure!(after.iter().all(|mark| mark == "reached"), "solved, and {after:?}");
-    // The lesson has its mark, wherever it was solved on this site.
-    if place != Place::Figure {
-        let kept = "return JSON.parse(localStorage.getItem('switchyard.learn') ?? '{}')";
-        let there =
-            async || Ok((page.ask::<Value>(kept, vec![]).await?[format!("{key}-code")] == json!(code)).then_some(()));
-        page.until("the code in the browser", there).await?;
+    // Both the lesson and the playground record the solution in the lesson's stored progress.
+    if page_kind != Place::Figure {
+        let read_storage = "return JSON.parse(localStorage.getItem('switchyard.learn') ?? '{}')";
+        let is_stored =
+            async || Ok((page.ask::<Value>(read_storage, vec![]).await?[format!("{key}-code")] == json!(code)).then_some(()));
+        page.until("the code in the browser", is_stored).await?;
     }
     Ok(())
 }
 
-async fn all(place: Place) -> Result<()> {
-    visit(&format!("exercises_{place:?}").to_lowercase(), async |page| {
+/*>>solve_all*/ async fn all(page_kind: Place) -> Result<()> {
+    visit(&format!("exercises_{page_kind:?}").to_lowercase(), async |page| {
         let solutions = few(3, SOLUTIONS);
-        let calm = json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
-        page.chromium("Emulation.setEmulatedMedia", calm).await?;
+        let reduced_motion = json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
+        page.chromium("Emulation.setEmulatedMedia", reduced_motion).await?;
         for pointer in [Pointer::Mouse, Pointer::Finger] {
             let finger = pointer == Pointer::Finger;
             page.chromium("Emulation.setTouchEmulationEnabled", json!({ "enabled": finger, "maxTouchPoints": 5 }))
@@ -195,11 +194,11 @@ async fn all(place: Place) -> Result<()> {
                 page.chromium("Emulation.setDeviceMetricsOverride", phone).await?;
             }
             for (key, solution) in &few(if finger { 1 } else { 3 }, SOLUTIONS) {
-                solve(page, place, pointer, key, solution).await.with_context(|| format!("{key} by {pointer:?}"))?;
+                solve(page, page_kind, pointer, key, solution).await.with_context(|| format!("{key} by {pointer:?}"))?;
             }
         }
         let done = "return document.querySelectorAll('.contents .done').length";
-        if place == Place::Lesson {
+        if page_kind == Place::Lesson {
             let ticked = async || Ok((page.ask::<usize>(done, vec![]).await? == solutions.len()).then_some(()));
             page.until("these lessons to be marked", ticked).await?;
         }
@@ -256,11 +255,11 @@ async fn apply_stays_in_place_and_in_sight_while_the_values_of_the_goals_change(
         page.play(false).await?;
         let bottom = format!("{INNER} return one('task-apply').getBoundingClientRect().bottom");
         let mut bottoms = Vec::new();
-        for share in [0.001, 0.05, 0.15, 0.4] {
-            page.scrub(share).await?;
+        for fraction in [0.001, 0.05, 0.15, 0.4] {
+            page.scrub(fraction).await?;
             bottoms.push(page.ask::<f64>(&bottom, vec![]).await?);
         }
-        ensure!(bottoms.iter().all(|it| *it == bottoms[0]), "it moved: {bottoms:?}");
+        ensure!(bottoms.iter().all(|position| *position == bottoms[0]), "it moved: {bottoms:?}");
         let shown = "!one('.goals li:first-child small') && one('.goals li:last-child small')";
         page.holds("a wait for urgent tasks, and none for the patient ones, of which none is done", shown).await?;
         let above = "one('[data-testid=task-apply]').getBoundingClientRect().bottom <= one('.task').getBoundingClientRect().bottom";
@@ -270,7 +269,7 @@ async fn apply_stays_in_place_and_in_sight_while_the_values_of_the_goals_change(
 }
 
 #[tokio::test]
-async fn a_typed_id_is_part_of_the_code_which_only_its_student_finds_again() -> Result<()> {
+async fn completion_code_includes_the_student_id_and_is_hidden_from_other_students() -> Result<()> {
     visit("exercises_student", async |page| {
         let open = async |student: &str| {
             page.client.goto("about:blank").await?;
@@ -278,8 +277,8 @@ async fn a_typed_id_is_part_of_the_code_which_only_its_student_finds_again() -> 
             page.find("student").await
         };
         open("").await?.send_keys("s1\t").await?;
-        for one in ["task-place-policy=first_fit", "task-apply", "task-finish"] {
-            deed(page, Pointer::Mouse, one).await?;
+        for step in ["task-place-policy=first_fit", "task-apply", "task-finish"] {
+            deed(page, Pointer::Mouse, step).await?;
         }
         let code = code(page).await?;
         ensure!(exercise::verify(&code).is_ok() && exercise::student_in(&code).as_deref() == Some("s1"), "{code}");

@@ -1,4 +1,4 @@
-//! What surrounds a picture: the run computed ahead, a knob that compares, the drawer, and the causes of a violation.
+//! Tests of the controls around a visualisation: the precomputed run, the knob that compares settings, the side drawer, and the causes of a violation.
 
 use crate::harness::visit;
 use crate::resilience::is_accessible;
@@ -29,7 +29,7 @@ async fn a_turned_knob_is_compared_with_the_scenario_and_survives_a_reload() -> 
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_low_window_has_a_drawer_beside_a_picture_that_can_be_read() -> Result<()> {
+async fn short_window_shows_a_drawer_next_to_a_legible_picture() -> Result<()> {
     visit("drawer", async |page| {
         page.as_a_newcomer().await?;
         page.size(1366, 650).await?;
@@ -66,7 +66,7 @@ async fn the_cause_of_a_violation_may_be_a_mistake() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_policy_by_hand_ends_the_claims_of_headline_and_knob() -> Result<()> {
+async fn manual_policy_change_replaces_the_headline_and_hides_the_knob() -> Result<()> {
     visit("policy_by_hand", async |page| {
         page.as_a_newcomer().await?;
         let scenario = switchyard::builtin::scenario("two-choices").expect("it is built in");

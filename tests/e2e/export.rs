@@ -1,4 +1,4 @@
-//! Figures and data that leave the page: what is saved is what is drawn natively, byte for byte.
+//! Tests of exported figures and data. A saved figure must equal the natively rendered one byte for byte.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
@@ -8,8 +8,8 @@ use switchyard::{builtin, link};
 
 use crate::harness::{Page, visit};
 
-/// What the page would save under which name, instead of saving it.
-pub const CATCH: &str = "
+/// Script that records downloads in `window.saved` instead of saving them.
+/*>>RECORD_DOWNLOADS*/ pub const CATCH: &str = "
     window.saved = [];
     const known = new Map();
     const make = URL.createObjectURL.bind(URL);
@@ -20,15 +20,15 @@ pub const CATCH: &str = "
     };
     return true";
 
-/// Clicks, and tells what was saved: its name, type and size, and its text.
-pub async fn saved(page: &Page, button: &str) -> Result<(String, String, f64, String)> {
+/// Clicks `button` and returns the name, media type, size and text of the downloaded file.
+/*>>download*/ pub async fn saved(page: &Page, button: &str) -> Result<(String, String, f64, String)> {
     let before: usize = page.ask("return window.saved.length", vec![]).await?;
     page.click(button).await?;
-    let look = async || {
-        let all: Vec<(String, String, f64, String)> = page.ask("return window.saved", vec![]).await?;
-        Ok(all.into_iter().nth(before))
+    let poll = async || {
+        let downloads: Vec<(String, String, f64, String)> = page.ask("return window.saved", vec![]).await?;
+        Ok(downloads.into_iter().nth(before))
     };
-    page.until("the file", look).await
+    page.until("the file", poll).await
 }
 
 #[tokio::test]
@@ -42,7 +42,7 @@ async fn a_saved_figure_is_the_one_that_is_drawn_natively() -> Result<()> {
         page.open(&format!("#{run}")).await?;
         let _: bool = page.ask(CATCH, vec![]).await?;
         page.type_text("w").await?;
-        // The golden figures have no link: they are of no page.
+        // The golden figures belong to no page, so turn off the embedded link.
         page.until("the sheet", async || Ok(page.text("export-sheet").await?)).await?;
         page.click("export-link").await?;
         for (kind, name) in
@@ -66,9 +66,9 @@ async fn a_saved_figure_is_the_one_that_is_drawn_natively() -> Result<()> {
     .await
 }
 
-/// Waits until the preview shows what was chosen last.
-async fn drawn(page: &Page) -> Result<()> {
+/// Waits until the preview reflects the latest selection.
+/*>>wait_for_preview*/ async fn drawn(page: &Page) -> Result<()> {
     let busy = "return document.querySelector(\"[data-testid='export-preview']\").getAttribute('aria-busy')";
-    let look = async || Ok((page.ask::<String>(busy, vec![json!(null)]).await? == "false").then_some(()));
-    page.until("the figure", look).await
+    let poll = async || Ok((page.ask::<String>(busy, vec![json!(null)]).await? == "false").then_some(()));
+    page.until("the figure", poll).await
 }

@@ -1,4 +1,4 @@
-//! Texts and files: good ones run as they do natively, bad ones are refused at their place, and the run goes on.
+//! Tests of scenario texts and imported files. Valid ones run as they do natively; invalid ones are rejected with the error's position and do not disturb the current run.
 
 use std::{fmt::Write as _, fs, path::PathBuf};
 
@@ -12,10 +12,10 @@ use crate::{
     opening::tasks_finish,
 };
 
-/// As many jobs as the log that the world is compared with elsewhere has.
+/// Number of jobs in the generated log, equal to that of the real log that other tests compare the simulator with.
 const JOBS: usize = 228;
 
-/// Texts with a fault, and what is said of each: its line, its column, its path and a word about it.
+/// Invalid scenario texts, each with the expected position, path and part of the error message.
 const BAD: &[(&str, [&str; 3])] = &[
     (
         "version: 1\nnodes: [{count: 2, cpu: 1}]\npolicies:\n  queue: fcsf\n",
@@ -57,7 +57,7 @@ async fn a_setting_without_effect_is_named_in_the_editor_and_above_the_run() -> 
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_bad_text_is_refused_at_its_place_while_the_run_goes_on() -> Result<()> {
+async fn invalid_text_is_rejected_with_its_position_while_the_run_continues() -> Result<()> {
     visit("a_bad_text_is_refused_at_its_place", async |page| {
         page.open("").await?;
         page.click("edit").await?;
@@ -81,17 +81,17 @@ async fn a_bad_text_is_refused_at_its_place_while_the_run_goes_on() -> Result<()
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_bad_file_is_refused_at_its_place_while_the_run_stays() -> Result<()> {
+async fn invalid_file_is_rejected_with_its_position_and_leaves_the_run_unchanged() -> Result<()> {
     visit("a_bad_file_is_refused_at_its_place", async |page| {
         page.open_and_pause().await?;
         let before = page.scrub(0.05).await?;
         let log = workload();
-        let cut = &log[..log.trim_end().len() - 20];
-        let last = format!("line {}, column ", cut.lines().count());
+        let truncated = &log[..log.trim_end().len() - 20];
+        let last = format!("line {}, column ", truncated.lines().count());
         let mut rng = Rng::stream(1, "garbage");
         let garbage: Vec<u8> = (0..1_250_000).flat_map(|_| rng.bits().to_le_bytes()).collect();
         let files: [(&str, &[u8], &[&str]); 4] = [
-            ("cut.swf", cut.as_bytes(), &["cut.swf was not opened", &last, "of 18 columns"]),
+            ("cut.swf", truncated.as_bytes(), &["cut.swf was not opened", &last, "of 18 columns"]),
             ("garbage.swf", &garbage, &["garbage.swf was not opened", "binary"]),
             ("garbage.yaml", &garbage[..9_000], &["garbage.yaml was not opened", "binary"]),
             (
@@ -183,13 +183,13 @@ async fn a_dropped_file_is_opened() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn the_reader_says_which_heading_is_which() -> Result<()> {
+async fn user_maps_unrecognised_csv_headings_to_columns() -> Result<()> {
     visit("the_reader_says_which_heading_is_which", async |page| {
         page.open("").await?;
         open_file(page, "orders.csv", b"Tilaus,Saapui,Kesto,Huom\nA,0,2,x\nB,1,4,y\n").await?;
         page.says("columns-sheet", &["Kesto (first row: 2)"]).await?;
         ensure!(!page.find("apply-columns").await?.is_enabled().await?, "a table without a length can be opened");
-        // A wrong choice is refused at its cell, and can be changed.
+        // A wrong mapping is rejected with the position of the bad cell, and can be corrected.
         page.choose("column-length", "4").await?;
         page.click("apply-columns").await?;
         page.says("banner", &["orders.csv was not opened", "line 2, column 4"]).await?;
@@ -211,7 +211,7 @@ async fn the_reader_says_which_heading_is_which() -> Result<()> {
     .await
 }
 
-/// Opens a file by the picker.
+/// Writes `bytes` to a scratch file called `name` and opens it through the page's file picker.
 pub async fn open_file(page: &Page, name: &str, bytes: &[u8]) -> Result<()> {
     let path: PathBuf = scratch()?.join(name);
     fs::write(&path, bytes)?;
@@ -220,7 +220,7 @@ pub async fn open_file(page: &Page, name: &str, bytes: &[u8]) -> Result<()> {
     Ok(())
 }
 
-/// A log of a parallel machine in the Standard Workload Format: jobs of all sizes, many waiting for others.
+/// Generates a parallel machine's log in the Standard Workload Format, with jobs of all sizes, many of which must queue.
 fn workload() -> String {
     let mut rng = Rng::stream(1, "log");
     let mut log = String::from("; Version: 2.2\n; Computer: Test machine\n; MaxProcs: 64\n");

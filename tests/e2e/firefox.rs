@@ -1,4 +1,4 @@
-//! Another engine: in Firefox the page starts, fetches its later parts, and simulates as the core does natively.
+//! Tests that in Firefox the page starts, loads its lazy modules, and simulates exactly as native code does.
 
 use std::{net::TcpStream, time::Duration};
 
@@ -23,20 +23,20 @@ async fn in_firefox_the_leader_is_crashed_and_a_link_leads_to_the_same_moment() 
     let mut driver = Background::start(std::process::Command::new(driver).arg(format!("--port={port}")))?;
     driver.until(Duration::from_secs(30), || TcpStream::connect(("127.0.0.1", port)).is_ok()).await?;
     let options = json!({ "args": ["-headless", "--width=1440", "--height=900"] });
-    let wanted = [("moz:firefoxOptions".to_owned(), options)].into_iter().collect();
+    let capabilities = [("moz:firefoxOptions".to_owned(), options)].into_iter().collect();
     let client = ClientBuilder::new(HttpConnector::new())
-        .capabilities(wanted)
+        .capabilities(capabilities)
         .connect(&format!("http://127.0.0.1:{port}"))
         .await?;
     let server = Server::start(&site::dist(&root()?), 0)?;
     let page = Page::new(client, server.address());
     let outcome = follow(&page).await;
-    // A driver that is killed leaves its browser running.
+    // Close the browser explicitly, because killing the driver would leave it running.
     let closed = page.client.close().await;
     outcome.and(closed.map_err(Into::into))
 }
 
-async fn follow(page: &Page) -> Result<()> {
+/*>>run_checks*/ async fn follow(page: &Page) -> Result<()> {
     page.open("").await?;
     let first = leader(page, None).await?;
     page.click("lead-do").await?;

@@ -1,12 +1,12 @@
-//! Keyboard focus: the Gantt chart is one tab stop, and a chooser that is used by keyboard keeps the focus.
+//! Tests of keyboard focus: the Gantt chart is one tab stop, and a `<select>` keeps the focus when it is changed by keyboard.
 
 use anyhow::{Context, Result, bail, ensure};
 use fantoccini::key::Key;
 
 use crate::harness::{Page, visit};
 
-/// More stops of the tab key than the page has.
-const STOPS: usize = 80;
+/// Upper bound on the number of tab stops on the page.
+/*>>MAX_TAB_STOPS*/ const STOPS: usize = 80;
 
 #[tokio::test]
 #[ignore = "with --all"]
@@ -21,8 +21,8 @@ async fn arrows_go_from_bar_to_bar() -> Result<()> {
         page.press_with_shift(Key::Tab).await?;
         ensure!(bar(page).await?.as_ref() == Some(&first));
 
-        // Along the row, to its ends, and to the row beside it.
-        let moment = page.moment().await?;
+        // Move to the start of the row, along it, and to the adjacent row.
+        let snapshot = page.moment().await?;
         page.press(&[Key::Home]).await?;
         let start = another(page, &first).await?;
         ensure!(start.node() == first.node() && start.from() < first.from(), "{first:?}, {start:?}");
@@ -30,16 +30,16 @@ async fn arrows_go_from_bar_to_bar() -> Result<()> {
         let next = another(page, &start).await?;
         ensure!(next.node() == first.node() && next.from() > start.from(), "{start:?}, {next:?}");
         page.press(&[if first.node() == "w1" { Key::Down } else { Key::Up }]).await?;
-        let beside = another(page, &next).await?;
-        ensure!(beside.node() != next.node(), "{next:?}, {beside:?}");
-        ensure!(page.moment().await? == moment, "an arrow on a bar moved the time");
+        let adjacent = another(page, &next).await?;
+        ensure!(adjacent.node() != next.node(), "{next:?}, {adjacent:?}");
+        ensure!(page.moment().await? == snapshot, "an arrow on a bar moved the time");
 
-        // To where it began, with its task beside it; the focus stays.
+        // Enter seeks to the bar's start and shows its task in the inspector, without moving the focus.
         page.press(&[Key::Enter]).await?;
-        let there = page.until("the bar's start", async || Ok(Some(page.moment().await?).filter(|at| *at != moment)));
-        ensure!(there.await?.time == beside.from(), "{beside:?}");
-        page.says("inspector", &[beside.task()]).await?;
-        ensure!(bar(page).await?.as_ref() == Some(&beside), "{:?}", bar(page).await?);
+        let after_seek = page.until("the bar's start", async || Ok(Some(page.moment().await?).filter(|current| *current != snapshot)));
+        ensure!(after_seek.await?.time == adjacent.from(), "{adjacent:?}");
+        page.says("inspector", &[adjacent.task()]).await?;
+        ensure!(bar(page).await?.as_ref() == Some(&adjacent), "{:?}", bar(page).await?);
         Ok(())
     })
     .await
@@ -50,24 +50,24 @@ async fn arrows_go_from_bar_to_bar() -> Result<()> {
 async fn a_chooser_keeps_the_focus_of_the_keyboard() -> Result<()> {
     visit("a_chooser_keeps_the_focus_of_the_keyboard", async |page| {
         page.open("").await?;
-        // One with tasks, as is the next in the list: without tasks there are no choosers of policies.
+        // Both this scenario and the next in the list have tasks. The policy selectors are only shown when there are tasks.
         page.choose("scenario", "convoy-fcfs").await?;
         page.play(false).await?;
-        // From the top of the page downwards, as the tab key goes.
-        for wanted in ["scenario", "queue-policy", "balance-policy"] {
-            tab_to(page, wanted).await?;
+        // The selectors are listed in tab order.
+        for test_id in ["scenario", "queue-policy", "balance-policy"] {
+            tab_to(page, test_id).await?;
             let before: String = page.ask(VALUE, Vec::new()).await?;
             page.press(&[Key::Down]).await?;
             let changed = async || Ok((page.ask::<String>(VALUE, Vec::new()).await? != before).then_some(()));
-            page.until(&format!("{wanted} to change"), changed).await?;
-            ensure!(focused(page).await? == wanted, "the focus went from {wanted} to {:?}", focused(page).await?);
+            page.until(&format!("{test_id} to change"), changed).await?;
+            ensure!(focused(page).await? == test_id, "the focus went from {test_id} to {:?}", focused(page).await?);
         }
         Ok(())
     })
     .await
 }
 
-/// What the name of a bar says: `T3 on w1, 0:01.000 to 0:02.500`.
+/// The ARIA label of a Gantt bar, such as `T3 on w1, 0:01.000 to 0:02.500`.
 #[derive(Debug, PartialEq)]
 struct Bar(String);
 
@@ -80,12 +80,12 @@ impl Bar {
         self.0.split([' ', ',']).nth(2).unwrap_or_default()
     }
 
-    fn from(&self) -> &str {
+    /*>>start_time*/ fn from(&self) -> &str {
         self.0.rsplit(' ').nth(2).unwrap_or_default()
     }
 }
 
-/// The bar that has the focus.
+/// Returns the bar that has the focus, if any.
 async fn bar(page: &Page) -> Result<Option<Bar>> {
     let script = "
         const focused = document.activeElement;
@@ -94,8 +94,8 @@ async fn bar(page: &Page) -> Result<Option<Bar>> {
 }
 
 /// Waits until another bar has the focus.
-async fn another(page: &Page, than: &Bar) -> Result<Bar> {
-    page.until("another bar", async || Ok(bar(page).await?.filter(|bar| bar != than))).await
+/*>>wait_for_other_bar*/ async fn another(page: &Page, previous: &Bar) -> Result<Bar> {
+    page.until("another bar", async || Ok(bar(page).await?.filter(|bar| bar != previous))).await
 }
 
 async fn bar_by_tab(page: &Page) -> Result<Bar> {
@@ -103,14 +103,14 @@ async fn bar_by_tab(page: &Page) -> Result<Bar> {
     bar(page).await?.context("a bar has the focus")
 }
 
-async fn tab_to(page: &Page, wanted: &str) -> Result<()> {
+async fn tab_to(page: &Page, test_id: &str) -> Result<()> {
     for _ in 0..STOPS {
         page.press(&[Key::Tab]).await?;
-        if focused(page).await? == wanted {
+        if focused(page).await? == test_id {
             return Ok(());
         }
     }
-    bail!("tab does not lead to {wanted}")
+    bail!("tab does not lead to {test_id}")
 }
 
 async fn focused(page: &Page) -> Result<String> {

@@ -1,4 +1,4 @@
-//! The placement funnel, for placed containers, pending containers and tasks.
+//! Tests of the placement funnel, which shows how filters and scores narrow down the nodes for a container or task.
 
 use anyhow::{Result, ensure};
 use serde_json::json;
@@ -8,7 +8,7 @@ use crate::{
     harness::{Page, visit},
 };
 
-/// The texts of all elements of the first funnel that fit this selector.
+/// Returns the texts of all elements in the first funnel that match `selector`.
 async fn texts(page: &Page, selector: &str) -> Result<Vec<String>> {
     let script = "
         const funnel = document.querySelector('[data-testid=funnel]');
@@ -18,7 +18,7 @@ async fn texts(page: &Page, selector: &str) -> Result<Vec<String>> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_container_says_why_it_is_where_it_is_and_another_why_it_waits() -> Result<()> {
+async fn funnel_explains_placed_and_pending_containers() -> Result<()> {
     visit("a_container_says_why_it_is_where_it_is", async |page| {
         page.open_and_pause().await?;
         page.choose("scenario", "kube-funnel").await?;
@@ -27,24 +27,24 @@ async fn a_container_says_why_it_is_where_it_is_and_another_why_it_waits() -> Re
         page.click("service-web").await?;
         page.click("container-web-4").await?;
         page.says("funnel", &["Nodes", "Taints", "Spread", "Chosen", "3 ruled out"]).await?;
-        let left = texts(page, ".funnel-stages b").await?;
-        ensure!(left == ["5", "4", "2", "2", "1"], "{left:?}");
-        // The best stands first, and its column adds up.
-        let heads = texts(page, "thead th").await?;
-        ensure!(heads[1].starts_with('✓') && heads.len() == 3, "{heads:?}");
+        let remaining = texts(page, ".funnel-stages b").await?;
+        ensure!(remaining == ["5", "4", "2", "2", "1"], "{remaining:?}");
+        // The best node comes first, and the scores in its column add up to its total.
+        let headings = texts(page, "thead th").await?;
+        ensure!(headings[1].starts_with('✓') && headings.len() == 3, "{headings:?}");
         let script = "
             const rows = [...document.querySelectorAll('[data-testid=funnel-scores] tbody tr')];
             return rows.map((row) => Number(row.cells[1].firstChild.textContent));";
-        let parts: Vec<i64> = page.ask(script, Vec::new()).await?;
+        let scores: Vec<i64> = page.ask(script, Vec::new()).await?;
         let totals = texts(page, "tfoot td").await?;
-        ensure!(totals[0] == parts.iter().sum::<i64>().to_string(), "{parts:?} {totals:?}");
+        ensure!(totals[0] == scores.iter().sum::<i64>().to_string(), "{scores:?} {totals:?}");
 
         page.click("service-batch").await?;
         page.click("container-batch-6").await?;
         page.says("inspector", &["batch-6", "pending", "4 no room now"]).await?;
         page.says("funnel", &["5 ruled out", "vault", "cpu: 1 requested, 0.5 free of 4"]).await?;
-        let left = texts(page, ".funnel-stages b").await?;
-        ensure!(left == ["5", "4", "0", "0", "0"], "{left:?}");
+        let remaining = texts(page, ".funnel-stages b").await?;
+        ensure!(remaining == ["5", "4", "0", "0", "0"], "{remaining:?}");
         Ok(())
     })
     .await
@@ -59,7 +59,7 @@ workload: [{tasks: [{name: one, cpu: 3, work: 9s}, {name: two, cpu: 2, work: 9s}
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_task_that_waits_says_what_each_node_lacks() -> Result<()> {
+async fn waiting_task_shows_what_each_node_lacks() -> Result<()> {
     visit("a_task_that_waits_says_what_each_node_lacks", async |page| {
         page.open_and_pause().await?;
         open_file(page, "tasks.yaml", TASKS.as_bytes()).await?;

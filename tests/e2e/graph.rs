@@ -1,4 +1,4 @@
-//! Tasks that wait for others, from files: the graph lights up, leads to its tasks, and runs to the end.
+//! Tests of task graphs opened from files: the graph shows each task's state, selects tasks, and runs to the end.
 
 use std::fmt::Write as _;
 
@@ -18,12 +18,12 @@ digraph build {
 }
 ";
 
-/// How many tasks of the graph are in this state.
+/// Returns the number of tasks in the graph that are in `state`.
 async fn count(page: &Page, state: &str) -> Result<usize> {
     page.ask("return document.querySelectorAll(`.vertex.${arguments[0]}`).length", vec![json!(state)]).await
 }
 
-/// The state of one task.
+/// Returns the state of the task `name`.
 async fn state(page: &Page, name: &str) -> Result<Option<String>> {
     let script = "return document.querySelector(`[data-testid='vertex-${arguments[0]}']`)?.dataset.state ?? null";
     page.ask(script, vec![json!(name)]).await
@@ -37,21 +37,21 @@ async fn a_graph_lights_up_as_its_tasks_start_and_finish() -> Result<()> {
         open_file(page, "build.dot", BUILD.as_bytes()).await?;
         page.says("inspector", &["build"]).await?;
         page.play(false).await?;
-        // 7 s of work, one after the other or two at a time; nothing but `fetch` can run at first.
+        // The critical path has 7 s of work. Tasks run one or two at a time, and only `fetch` can run at first.
         page.says("graph-says", &["5 tasks", "4 levels", "critical path, 7 s of work"]).await?;
-        let at = async |time: &str, expected: [&str; 5]| -> Result<()> {
+        let expect_states = async |time: &str, expected: [&str; 5]| -> Result<()> {
             seek(page, time).await?;
-            for (name, wanted) in ["fetch", "compile", "docs", "link", "test"].iter().zip(expected) {
-                let found = state(page, name).await?;
-                ensure!(found.as_deref() == Some(wanted), "{name} is {found:?} at {time}, not {wanted}");
+            for (name, expected_state) in ["fetch", "compile", "docs", "link", "test"].iter().zip(expected) {
+                let actual = state(page, name).await?;
+                ensure!(actual.as_deref() == Some(expected_state), "{name} is {actual:?} at {time}, not {expected_state}");
             }
             Ok(())
         };
-        at("0:01", ["runs", "held", "held", "held", "held"]).await?;
-        at("0:05.25", ["done", "done", "done", "runs", "held"]).await?;
-        at("0:01", ["runs", "held", "held", "held", "held"]).await?;
+        expect_states("0:01", ["runs", "held", "held", "held", "held"]).await?;
+        expect_states("0:05.25", ["done", "done", "done", "runs", "held"]).await?;
+        expect_states("0:01", ["runs", "held", "held", "held", "held"]).await?;
 
-        // A click looks closer, arrows lead along the lines, Enter looks closer too.
+        // A click or Enter opens the inspector, and the arrow keys move along the edges.
         page.click("vertex-fetch").await?;
         page.says("inspector", &["fetch", "2 s"]).await?;
         page.press(&[Key::Right, Key::Enter]).await?;
@@ -62,19 +62,19 @@ async fn a_graph_lights_up_as_its_tasks_start_and_finish() -> Result<()> {
     .await
 }
 
-/// Steps until the clock has passed a moment, or back to the start and on.
+/// Seeks to `time`, written as `minutes:seconds`, by clicking the scrubber.
 async fn seek(page: &Page, time: &str) -> Result<()> {
-    let wanted = time.split(':').fold(0.0, |sum, part| sum * 60.0 + part.parse::<f64>().unwrap_or(f64::NAN));
-    let reach: f64 =
+    let seconds = time.split(':').fold(0.0, |sum, part| sum * 60.0 + part.parse::<f64>().unwrap_or(f64::NAN));
+    let duration_ms: f64 =
         page.find("scrubber").await?.attr("aria-valuemax").await?.context("a slider has an end")?.parse()?;
-    page.scrub(wanted * 1e3 / reach).await.map(drop)
+    page.scrub(seconds * 1e3 / duration_ms).await.map(drop)
 }
 
-/// A workflow as WfCommons writes them: one task, so many after it, and two that gather what those made.
-fn workflow(wide: usize) -> String {
+/// Generates a WfCommons workflow: one task, `width` tasks that depend on it, and two that depend on all of those.
+fn workflow(width: usize) -> String {
     let task = |name: &str, parents: &[String]| json!({ "name": name, "id": name, "parents": parents, "children": [] });
     let run = |name: &str, seconds: f64| json!({ "id": name, "runtimeInSeconds": seconds, "coreCount": 1 });
-    let middle: Vec<String> = (0..wide).map(|number| format!("search_{number:06}")).collect();
+    let middle: Vec<String> = (0..width).map(|number| format!("search_{number:06}")).collect();
     let mut tasks = vec![task("split", &[])];
     let mut runs = vec![run("split", 0.5)];
     for (number, name) in middle.iter().enumerate() {
@@ -85,7 +85,7 @@ fn workflow(wide: usize) -> String {
         tasks.push(task(name, &middle));
         runs.push(run(name, 1.25));
     }
-    let machines = json!([{ "nodeName": "big", "cpu": { "coreCount": wide } }]);
+    let machines = json!([{ "nodeName": "big", "cpu": { "coreCount": width } }]);
     json!({ "name": "search", "schemaVersion": "1.5", "workflow": {
         "specification": { "tasks": tasks, "files": [] },
         "execution": { "makespanInSeconds": 30, "tasks": runs, "machines": machines } } })
@@ -103,7 +103,7 @@ async fn a_workflow_from_a_file_runs_to_its_end() -> Result<()> {
         page.set_speed("+", "50×").await?;
         page.says("narration", &["43 of 43 tasks done"]).await?;
         ensure!(count(page, "done").await? == 43);
-        // As many processors as there are tasks in the middle: the critical path is all the time it takes.
+        // Every middle task has a processor, so the makespan equals the critical path.
         page.click("vertex-report").await?;
         page.says("inspector", &["report", "done", "0:10.140"]).await.map(drop)
     })

@@ -1,11 +1,11 @@
-//! Jobs are typed or pasted, and every discipline's waiting times stand beside them.
+//! Tests of the job table, which shows the waiting times of typed or pasted jobs under every queue discipline.
 
 use crate::harness::visit;
 use anyhow::{Result, ensure};
 use serde_json::json;
 use switchyard::link;
 
-/// Pastes a text into the element that has the focus, as the browser does it for a person.
+/// Script that sends a paste event to the focused element, and returns whether the default action was allowed.
 const PASTE: &str = "
 const data = new DataTransfer();
 data.setData('text/plain', arguments[0]);
@@ -18,20 +18,20 @@ async fn five_pasted_jobs_show_what_they_wait_under_each_discipline() -> Result<
         page.client.goto(&format!("{}play/#jobs", page.address)).await?;
         page.click("jobs-clear").await?;
         page.click("job-0-0").await?;
-        let own: bool = page.ask(PASTE, vec![json!("P1 0 8, P2 1 4, P3 2 9, P4 3 5, P5 4 2")]).await?;
-        ensure!(!own, "the browser pasted the text into one cell");
+        let is_default_allowed: bool = page.ask(PASTE, vec![json!("P1 0 8, P2 1 4, P3 2 9, P4 3 5, P5 4 2")]).await?;
+        ensure!(!is_default_allowed, "the browser pasted the text into one cell");
         page.fill("jobs-quantum", "3").await?;
         for (discipline, waiting) in [("fcfs", "11.4"), ("sjf", "8.2"), ("srtf", "6.6"), ("rr", "14.6")] {
             page.says(&format!("jobs-{discipline}"), &[waiting]).await?;
         }
-        // What is chosen is shown above, with its formula.
+        // The selected discipline is shown above, with its formula.
         page.click("jobs-sjf").await?;
         page.says("jobs-waiting", &["8.2"]).await?;
         page.says("jobs-chart", &["(0 + ", ") ÷ 5 ="]).await?;
         page.says("job-end-2", &["28"]).await?;
         let times = "return [...document.querySelectorAll('[data-testid=jobs-sjf] .drawing text')].map(one => one.textContent).filter(text => text >= 0).join(' ')";
         ensure!(page.ask::<String>(times, Vec::new()).await? == "0 8 10 14 19 28");
-        // A cell that makes no sense says so, and the others stay.
+        // An invalid cell is reported, and the other cells keep their values.
         page.fill("job-4-2", "two").await?;
         page.says("jobs-hint", &["row 5", "number"]).await?;
         page.fill("job-4-2", "2").await?;
@@ -52,7 +52,7 @@ async fn five_pasted_jobs_show_what_they_wait_under_each_discipline() -> Result<
         other.says("jobs-waiting", &["8.2"]).await?;
         other.says("jobs-rr", &["14.6"]).await?;
 
-        // And the jobs can be watched.
+        // The jobs can also be run in the simulator.
         page.click("jobs-watch").await?;
         page.until("the stage", async || Ok((page.moment().await?.workers.len() == 1).then_some(()))).await
     })
@@ -60,7 +60,7 @@ async fn five_pasted_jobs_show_what_they_wait_under_each_discipline() -> Result<
 }
 
 #[tokio::test]
-async fn practice_tells_the_first_wrong_slot_and_accepts_the_right_chart() -> Result<()> {
+async fn practice_reports_the_first_wrong_slot_and_accepts_the_right_chart() -> Result<()> {
     use switchyard::jobs::practice::{Slots, table};
     use switchyard::jobs::{Discipline, JobSet, Method, Settings, table::read_with_io};
     visit("practice", async |page| {

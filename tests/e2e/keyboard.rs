@@ -1,4 +1,4 @@
-//! The page by keyboard alone: nothing here clicks, and no script moves the focus.
+//! Tests of keyboard navigation. The focus is moved by real input, never by a script.
 
 use std::collections::BTreeSet;
 
@@ -10,8 +10,8 @@ use crate::{
     leader::{leader, seats},
 };
 
-/// More stops of the tab key than the page has.
-const STOPS: usize = 110;
+/// Upper bound on the number of tab stops on the page.
+/*>>MAX_TAB_STOPS*/ const STOPS: usize = 110;
 
 #[tokio::test]
 async fn keys_alone_lead_from_load_to_a_crashed_leader() -> Result<()> {
@@ -21,7 +21,7 @@ async fn keys_alone_lead_from_load_to_a_crashed_leader() -> Result<()> {
         page.press(&[Key::Tab]).await?;
         let skip = page.focused("skip").await?;
         ensure!(skip.name.contains("stage"), "{skip:?}");
-        // To the leader at once, from it to what is known of it, and on to what can be done.
+        // The skip link leads to the leader, Enter opens its inspector, and Tab moves on to its actions.
         page.press(&[Key::Enter]).await?;
         page.focused(&format!("control-{}", first.name)).await?;
         page.press(&[Key::Enter]).await?;
@@ -31,17 +31,17 @@ async fn keys_alone_lead_from_load_to_a_crashed_leader() -> Result<()> {
         page.focused("crash").await?;
         page.press(&[Key::Enter]).await?;
         page.until("the crash", async || {
-            let down = |seat: &&crate::leader::Seat| seat.name == first.name && seat.health == "crashed";
+            let down = |node: &&crate::leader::Seat| node.name == first.name && node.health == "crashed";
             Ok(seats(page).await?.iter().find(down).map(|_| ()))
         })
         .await?;
-        // The button is gone with the node, the place of the reader is not.
+        // The crash button has disappeared, but the focus stays in the inspector.
         page.focused("subject").await?;
         let second = leader(page, Some(&first)).await?;
         ensure!(second.name != first.name && second.term > first.term);
         page.until("the news aloud", async || {
-            let said = page.text("aloud").await?.unwrap_or_default();
-            Ok(said.contains(&format!("{} starts to schedule", second.name)).then_some(()))
+            let announcement = page.text("aloud").await?.unwrap_or_default();
+            Ok(announcement.contains(&format!("{} starts to schedule", second.name)).then_some(()))
         })
         .await
     })
@@ -56,23 +56,23 @@ async fn arrows_go_from_node_to_node_and_escape_comes_back() -> Result<()> {
         leader(page, None).await?;
         page.type_text("k").await?;
         page.until("time to stand still", async || Ok((!page.moment().await?.playing).then_some(()))).await?;
-        let moment = page.moment().await?;
+        let snapshot = page.moment().await?;
         page.press(&[Key::Tab]).await?;
         page.press(&[Key::Enter]).await?;
 
-        // Round the ring, wherever the leader sits.
-        let mut met = BTreeSet::new();
+        // Visit the whole ring of control nodes, regardless of the leader's position.
+        let mut visited = BTreeSet::new();
         page.press(&[Key::Home]).await?;
         for key in [Key::Home, Key::Right, Key::Down, Key::Left, Key::Up, Key::Up] {
             page.press(&[key]).await?;
             let focus = page.focus().await?.context("a node has the focus")?;
             let focus = page.focused(&focus.id).await?;
             ensure!(focus.name.contains("term") || focus.name.contains("leader"), "{focus:?}");
-            met.insert(focus.id);
+            visited.insert(focus.id);
         }
-        ensure!(met.len() == seats(page).await?.len(), "arrows met {met:?} of the ring");
+        ensure!(visited.len() == seats(page).await?.len(), "arrows met {visited:?} of the ring");
 
-        // The ring is one stop, so is the grid of workers.
+        // The ring is a single tab stop, and so is the grid of workers.
         page.press(&[Key::Tab]).await?;
         page.focused("worker-w1").await?;
         page.press(&[Key::Right]).await?;
@@ -86,13 +86,13 @@ async fn arrows_go_from_node_to_node_and_escape_comes_back() -> Result<()> {
         page.press(&[Key::Tab]).await?;
         page.focused(&format!("worker-{last}")).await?;
 
-        // Closer, and back to where it was.
+        // Enter opens the inspector, and Escape returns the focus to the worker.
         page.press(&[Key::Enter]).await?;
         page.says("inspector", &[&last, "Crash"]).await?;
         page.focused("subject").await?;
         page.press(&[Key::Escape]).await?;
         page.focused(&format!("worker-{last}")).await?;
-        ensure!(page.moment().await?.time == moment.time, "an arrow on a node moved the time");
+        ensure!(page.moment().await?.time == snapshot.time, "an arrow on a node moved the time");
         Ok(())
     })
     .await
@@ -100,7 +100,7 @@ async fn arrows_go_from_node_to_node_and_escape_comes_back() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn after_a_click_the_arrows_belong_to_time() -> Result<()> {
+async fn arrow_keys_step_through_time_after_a_click() -> Result<()> {
     visit("after_a_click_the_arrows_belong_to_time", async |page| {
         page.open_and_pause().await?;
         page.click("worker-w1").await?;
@@ -121,33 +121,33 @@ async fn every_stop_of_the_tab_key_has_a_name_and_can_be_seen() -> Result<()> {
         page.open("").await?;
         leader(page, None).await?;
         page.type_text("k").await?;
-        let mut met: Vec<String> = Vec::new();
+        let mut visited: Vec<String> = Vec::new();
         for _ in 0..STOPS {
             page.press(&[Key::Tab]).await?;
             let Some(focus) = page.focus().await? else { break };
-            if met.first() == Some(&focus.id) {
+            if visited.first() == Some(&focus.id) {
                 break;
             }
-            ensure!(focus.seen && !focus.name.is_empty(), "{focus:?} after {met:?}");
-            met.push(focus.id);
+            ensure!(focus.seen && !focus.name.is_empty(), "{focus:?} after {visited:?}");
+            visited.push(focus.id);
         }
-        let count = |begin: &str| met.iter().filter(|id| id.starts_with(begin)).count();
-        ensure!((count("control-"), count("worker-")) == (1, 1), "{met:?}");
-        for wanted in
+        let count = |prefix: &str| visited.iter().filter(|id| id.starts_with(prefix)).count();
+        ensure!((count("control-"), count("worker-")) == (1, 1), "{visited:?}");
+        for expected in
             ["skip", "scenario", "search", "share", "menu", "lead-do", "gateway", "crash-leader", "scrubber", "play"]
         {
-            ensure!(met.iter().any(|id| id == wanted), "{wanted} is not among {met:?}");
+            ensure!(visited.iter().any(|id| id == expected), "{expected} is not among {visited:?}");
         }
-        ensure!(met.len() < STOPS, "the tab key does not come round");
+        ensure!(visited.len() < STOPS, "the tab key does not come round");
         Ok(())
     })
     .await
 }
 
-/// The focus goes back to where it was when what lay over the page goes.
+/// Closing a dialog returns the focus to the element that had it before.
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_sheet_gives_the_focus_back() -> Result<()> {
+async fn closing_a_dialog_restores_the_focus() -> Result<()> {
     visit("a_sheet_gives_the_focus_back", async |page: &Page| {
         page.open_calm().await?;
         page.press(&[Key::Tab, Key::Enter]).await?;

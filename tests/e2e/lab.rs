@@ -1,4 +1,4 @@
-//! The laboratory: verdicts, the reader's own histories, keyboard, paging, both searches, a phone, an embedded figure.
+//! Tests of the laboratory page: verdicts, user-supplied histories, keyboard use, paging, the seed search and the state explorer, phone layout, and embedding.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
@@ -17,19 +17,19 @@ const data = new DataTransfer();
 data.items.add(new File([arguments[1]], arguments[0]));
 document.querySelector('main').dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer: data }));";
 
-const WIDER: &str = "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
-/// Notes how long the page's scripts run in every frame that takes more than 50 ms.
+/*>>HORIZONTAL_OVERFLOW*/ const WIDER: &str = "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
+/// Script that records the duration of scripts in every frame that takes more than 50 ms.
 const WATCH_FRAMES: &str = "window.blocked = [];
 new PerformanceObserver((list) => blocked.push(...list.getEntries().flatMap((frame) => frame.scripts.map((it) => it.duration))))
   .observe({ type: 'long-animation-frame' });";
 
-async fn open(page: &Page, rest: &str) -> Result<()> {
+async fn open(page: &Page, suffix: &str) -> Result<()> {
     page.client.goto("about:blank").await?;
-    page.client.goto(&format!("{}lab/{rest}", page.address)).await?;
+    page.client.goto(&format!("{}lab/{suffix}", page.address)).await?;
     page.find("headline").await.map(drop)
 }
 
-/// [`Page::click`] would look for some of these names in the playground's menu.
+/// Clicks an element directly. [`Page::click`] would look for some of these IDs in the playground's menu.
 async fn click(page: &Page, id: &str) -> Result<()> {
     page.until(&format!("{id} to take a click"), async || Ok(page.find(id).await?.click().await.ok())).await
 }
@@ -38,20 +38,20 @@ async fn count(page: &Page, selector: &str) -> Result<usize> {
     page.ask("return document.querySelectorAll(arguments[0]).length", vec![json!(selector)]).await
 }
 
-/// The processor time that the page's own thread has spent in scripts.
+/// Returns the CPU time, in milliseconds, that the page's main thread has spent in scripts.
 async fn script_ms(page: &Page) -> Result<f64> {
     let answer = page.chromium("Performance.getMetrics", json!({})).await?;
     let metric = answer["metrics"].as_array().into_iter().flatten().find(|metric| metric["name"] == "ScriptDuration");
     Ok(1e3 * metric.and_then(|metric| metric["value"].as_f64()).context("the browser times its scripts")?)
 }
 
-/// Nothing scrolls sideways, and axe-core finds nothing.
-async fn is_sound(page: &Page, what: &str) -> Result<()> {
+/// Checks that the page has no horizontal overflow and no accessibility violations.
+/*>>check_layout_and_accessibility*/ async fn is_sound(page: &Page, description: &str) -> Result<()> {
     let idle = async || Ok((count(page, "[aria-busy='true']").await? == 0).then_some(()));
     page.until("the picture", idle).await?;
-    ensure!(page.ask::<i32>(WIDER, Vec::new()).await? <= 0, "{what}: it scrolls sideways");
+    ensure!(page.ask::<i32>(WIDER, Vec::new()).await? <= 0, "{description}: it scrolls sideways");
     match axe()? {
-        Some(axe) => look(page, &axe, what).await,
+        Some(axe) => look(page, &axe, description).await,
         None => Ok(()),
     }
 }
@@ -140,26 +140,26 @@ async fn a_long_trace_is_paged_through_by_keyboard() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_hunt_blocks_no_frame_can_be_cancelled_and_shows_its_counterexample() -> Result<()> {
+async fn seed_search_blocks_no_frame_can_be_cancelled_and_shows_its_counterexample() -> Result<()> {
     visit("lab_hunt", async |page| {
         open(page, "#lock-with-fencing").await?;
         page.fill("seeds", "1000000000").await?;
         page.ask::<()>(WATCH_FRAMES, Vec::new()).await?;
         page.chromium("Performance.enable", json!({ "timeDomain": "threadTicks" })).await?;
-        let mut used = vec![script_ms(page).await?];
+        let mut cpu_samples = vec![script_ms(page).await?];
         click(page, "hunt").await?;
-        let tried = "return document.querySelector('#lab progress')?.value ?? 0";
+        let read_progress = "return document.querySelector('#lab progress')?.value ?? 0";
         page.until("seeds", async || {
-            used.push(script_ms(page).await?);
-            Ok((page.ask::<f64>(tried, Vec::new()).await? >= 200.0).then_some(()))
+            cpu_samples.push(script_ms(page).await?);
+            Ok((page.ask::<f64>(read_progress, Vec::new()).await? >= 200.0).then_some(()))
         })
         .await?;
         click(page, "hunt").await?;
         page.says("hunt-result", &["Cancelled"]).await?;
         let blocked: Vec<f64> = page.ask("return blocked", Vec::new()).await?;
-        used.push(script_ms(page).await?);
-        // A script also takes long while other processes have the cores: it blocks when it has used that time itself.
-        let is_busy = used.windows(2).any(|pair| pair[1] - pair[0] > 50.0);
+        cpu_samples.push(script_ms(page).await?);
+        // Other processes can inflate a script's wall time, so it counts as blocking only if it also used that much CPU time.
+        let is_busy = cpu_samples.windows(2).any(|pair| pair[1] - pair[0] > 50.0);
         ensure!(!is_busy || blocked.iter().all(|ms| *ms <= 50.0), "scripts ran for {blocked:?} ms");
 
         page.choose("scenario", "dynamo").await?;
@@ -226,8 +226,8 @@ async fn the_snippet_and_the_lesson_show_the_laboratorys_figure() -> Result<()> 
         let snippet = page.find("snippet").await?.prop("value").await?.unwrap_or_default();
         let host = Host::serve("lab", "", &snippet)?;
         page.client.goto(&host.server.address()).await?;
-        let worn = "return !!document.querySelector('div[data-switchyard]').figure";
-        page.until("the element", async || Ok(page.ask::<bool>(worn, Vec::new()).await?.then_some(()))).await?;
+        let is_attached = "return !!document.querySelector('div[data-switchyard]').figure";
+        page.until("the element", async || Ok(page.ask::<bool>(is_attached, Vec::new()).await?.then_some(()))).await?;
         let state = figure(page, "state()").await?;
         ensure!(state["value"] == json!({ "holds": false, "headline": headline }), "{state}");
 

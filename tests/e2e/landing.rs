@@ -1,4 +1,4 @@
-//! The site's first page in a browser: readable without a script, alive with one, and the way to everything else.
+//! Tests of the landing page: it is readable without JavaScript, animated with it, and links to the rest of the site.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
@@ -6,7 +6,7 @@ use serde_json::json;
 use crate::access::{axe, look};
 use crate::harness::{Page, visit, visit_under};
 
-const WIDER: &str = "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
+/*>>HORIZONTAL_OVERFLOW*/ const WIDER: &str = "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
 const PATH: &str = "return location.pathname + location.hash";
 
 async fn media(page: &Page, features: &[(&str, &str)]) -> Result<()> {
@@ -21,10 +21,10 @@ async fn the_first_page_reads_without_a_script() -> Result<()> {
         page.chromium("Emulation.setScriptExecutionDisabled", json!({ "value": true })).await?;
         for path in ["", "zh/"] {
             page.load(path).await?;
-            let text = "return document.querySelector('main').innerText";
+            let read_text = "return document.querySelector('main').innerText";
             // The driver's own scripts still run.
-            let words = page.ask::<String>(text, Vec::new()).await?;
-            let count = words.chars().filter(|sign| sign.is_alphanumeric()).count();
+            let content = page.ask::<String>(read_text, Vec::new()).await?;
+            let count = content.chars().filter(|ch| ch.is_alphanumeric()).count();
             ensure!(count > 1_000, "{path:?} has {count} letters");
             let stills =
                 "return [...document.querySelectorAll('.still svg')].filter(one => one.checkVisibility()).length";
@@ -38,7 +38,7 @@ async fn the_first_page_reads_without_a_script() -> Result<()> {
 }
 
 #[tokio::test]
-async fn the_hero_comes_alive_where_there_is_room_and_no_wish_for_calm() -> Result<()> {
+async fn hero_figure_plays_on_a_wide_screen_unless_motion_is_reduced() -> Result<()> {
     visit("first_page_hero", async |page| {
         let running = "return document.querySelector('.hero switchyard-figure').matches('[running]:state(running)')";
         let frames = "return document.querySelector('.hero switchyard-figure').shadowRoot.querySelectorAll('iframe').length";
@@ -62,33 +62,33 @@ async fn the_hero_comes_alive_where_there_is_room_and_no_wish_for_calm() -> Resu
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn links_of_old_and_the_readers_language_lead_on() -> Result<()> {
+async fn landing_page_redirects_old_links_and_follows_the_chosen_language() -> Result<()> {
     visit_under("first_page_leads", "switchyard/", async |page| {
-        let here = async |expected: &str| {
-            let there = async || Ok(page.ask::<String>(PATH, Vec::new()).await?.starts_with(expected).then_some(()));
-            page.until(expected, there).await
+        let wait_for_path = async |expected: &str| {
+            let has_arrived = async || Ok(page.ask::<String>(PATH, Vec::new()).await?.starts_with(expected).then_some(()));
+            page.until(expected, has_arrived).await
         };
         page.open_and_pause().await?;
         page.link().await?;
         let address = page.client.current_url().await?;
         let fragment = address.fragment().unwrap_or_default().to_owned();
-        let moment = page.moment().await?;
+        let snapshot = page.moment().await?;
         page.load(&format!("#{fragment}")).await?;
-        here("/switchyard/play/#").await?;
-        page.until("the same moment", async || Ok((page.moment().await? == moment).then_some(()))).await?;
+        wait_for_path("/switchyard/play/#").await?;
+        page.until("the same moment", async || Ok((page.moment().await? == snapshot).then_some(()))).await?;
 
         page.load("").await?;
-        here("/switchyard/").await?;
+        wait_for_path("/switchyard/").await?;
         page.client.execute("document.querySelector('[data-lang]').click()", Vec::new()).await?;
-        here("/switchyard/zh/").await?;
+        wait_for_path("/switchyard/zh/").await?;
         page.load("").await?;
-        here("/switchyard/zh/").await?;
-        // Who asks for the other language gets it.
+        wait_for_path("/switchyard/zh/").await?;
+        // An explicit choice of language overrides the stored one.
         page.client.execute("document.querySelector('[data-lang]').click()", Vec::new()).await?;
-        here("/switchyard/").await?;
+        wait_for_path("/switchyard/").await?;
         ensure!(page.ask::<String>("return document.documentElement.lang", Vec::new()).await? == "en");
         page.client.execute("document.querySelector('.go .main').click()", Vec::new()).await?;
-        here("/switchyard/play/").await
+        wait_for_path("/switchyard/play/").await
     })
     .await
 }
@@ -103,8 +103,8 @@ async fn the_first_page_fits_every_screen_and_axe_finds_nothing() -> Result<()> 
             for width in [1440, 1024, 768, 390, 320] {
                 page.size(width, 800).await?;
                 page.load(path).await?;
-                let wider = page.ask::<i32>(WIDER, Vec::new()).await?;
-                ensure!(wider <= 0, "{path:?} is {wider} px wider than {width}");
+                let overflow = page.ask::<i32>(WIDER, Vec::new()).await?;
+                ensure!(overflow <= 0, "{path:?} is {overflow} px wider than {width}");
                 if [1440, 320].contains(&width) {
                     page.client
                         .execute("document.querySelectorAll('details').forEach(one => one.open = true)", Vec::new())

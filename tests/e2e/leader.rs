@@ -1,4 +1,4 @@
-//! The control plane as a reader meets it: the leader is crashed by a click while tasks flow.
+//! Tests the control plane from the user's side: the leader is crashed by a click while tasks are running.
 
 use crate::harness::{Page, visit};
 use anyhow::{Context, Result, ensure};
@@ -6,48 +6,48 @@ use fantoccini::key::Key;
 use serde::Deserialize;
 use serde_json::Value;
 
-/// A control node as the ring shows it.
+/// A control node as displayed in the ring of control nodes.
 #[derive(Clone, Debug, Deserialize)]
-pub struct Seat {
+/*>>ControlNode*/ pub struct Seat {
     pub name: String,
     pub role: String,
     pub health: String,
     pub term: u64,
 }
 
-/// A stretch of the panel of terms.
+/// An interval in the terms panel during which a node had one role.
 #[derive(Clone, Debug, Deserialize)]
-struct Stretch {
+/*>>RoleInterval*/ struct Stretch {
     role: String,
     term: u64,
     width: f64,
 }
 
-const SEATS: &str = r#"
+/*>>READ_CONTROL_NODES*/ const SEATS: &str = r#"
 return [...document.querySelectorAll("[data-testid=ring] .seat")].map((seat) => ({
   name: seat.dataset.testid.replace("control-", ""), role: seat.dataset.role, health: seat.dataset.health,
   term: Number(seat.dataset.term),
 }));"#;
 
-const INTERVALS_MAX: &str = r#"
+/*>>READ_INTERVALS*/ const INTERVALS_MAX: &str = r#"
 return [...document.querySelectorAll("[data-testid=terms] .reign")].map((one) => ({
   role: one.dataset.role, term: Number(one.dataset.term), width: one.getBoundingClientRect().width,
 }));"#;
 
-pub async fn seats(page: &Page) -> Result<Vec<Seat>> {
+/*>>control_nodes*/ pub async fn seats(page: &Page) -> Result<Vec<Seat>> {
     page.ask(SEATS, Vec::new()).await
 }
 
-/// The leader, once there is one.
-pub async fn leader(page: &Page, not: Option<&Seat>) -> Result<Seat> {
+/// Waits for a live leader and returns it. If `previous` is given, the leader must be another node in a later term.
+pub async fn leader(page: &Page, previous: Option<&Seat>) -> Result<Seat> {
     page.until("a leader", async || {
-        let seats = seats(page).await?;
-        let new = |seat: &&Seat| {
-            seat.role == "leader"
-                && seat.health == "up"
-                && not.is_none_or(|old| seat.name != old.name && seat.term > old.term)
+        let nodes = seats(page).await?;
+        let is_new_leader = |node: &&Seat| {
+            node.role == "leader"
+                && node.health == "up"
+                && previous.is_none_or(|old| node.name != old.name && node.term > old.term)
         };
-        Ok(seats.iter().find(new).cloned())
+        Ok(nodes.iter().find(is_new_leader).cloned())
     })
     .await
 }
@@ -60,9 +60,9 @@ async fn the_leader_is_crashed_by_a_click_and_every_task_finishes_once() -> Resu
         let first = leader(page, None).await?;
         let before = page
             .until("tasks on their way", async || {
-                let moment = page.moment().await?;
-                let running = moment.workers.iter().filter(|worker| !worker.running.is_empty()).count();
-                Ok((running > 3).then_some(moment))
+                let snapshot = page.moment().await?;
+                let running = snapshot.workers.iter().filter(|worker| !worker.running.is_empty()).count();
+                Ok((running > 3).then_some(snapshot))
             })
             .await?;
         let tasks: Vec<&String> =
@@ -72,8 +72,8 @@ async fn the_leader_is_crashed_by_a_click_and_every_task_finishes_once() -> Resu
         page.says("inspector", &[&first.name, "leader", "currentTerm", "commitIndex"]).await?;
         page.click("crash").await?;
         page.until("the crash", async || {
-            let seats = seats(page).await?;
-            Ok(seats.iter().any(|seat| seat.name == first.name && seat.health == "crashed").then_some(()))
+            let nodes = seats(page).await?;
+            Ok(nodes.iter().any(|node| node.name == first.name && node.health == "crashed").then_some(()))
         })
         .await?;
         let second = leader(page, Some(&first)).await?;
@@ -94,13 +94,13 @@ async fn the_leader_is_crashed_by_a_click_and_every_task_finishes_once() -> Resu
         ensure!(page.moment().await?.count("rejected")? == 0, "a task was turned away");
 
         page.click("tab-terms").await?;
-        let stretches: Vec<Stretch> = page.ask(INTERVALS_MAX, Vec::<Value>::new()).await?;
-        let led = |term: u64| stretches.iter().find(move |one| one.role == "leader" && one.term == term);
-        let before = led(first.term).context("the lanes do not show the first leader")?;
-        let after = led(second.term).context("the lanes do not show the second leader")?;
-        ensure!(before.width >= 2.0 && after.width >= 2.0, "{stretches:?}");
-        ensure!(stretches.iter().any(|one| one.role == "candidate"), "no election in the lanes: {stretches:?}");
-        ensure!(stretches.iter().any(|one| one.role == "down"), "the crash is not in the lanes: {stretches:?}");
+        let intervals: Vec<Stretch> = page.ask(INTERVALS_MAX, Vec::<Value>::new()).await?;
+        let leader_interval = |term: u64| intervals.iter().find(move |interval| interval.role == "leader" && interval.term == term);
+        let before = leader_interval(first.term).context("the lanes do not show the first leader")?;
+        let after = leader_interval(second.term).context("the lanes do not show the second leader")?;
+        ensure!(before.width >= 2.0 && after.width >= 2.0, "{intervals:?}");
+        ensure!(intervals.iter().any(|interval| interval.role == "candidate"), "no election in the lanes: {intervals:?}");
+        ensure!(intervals.iter().any(|interval| interval.role == "down"), "the crash is not in the lanes: {intervals:?}");
 
         page.click("tab-log").await?;
         page.says("log", &[&first.name, &second.name]).await?;

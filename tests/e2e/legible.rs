@@ -1,11 +1,11 @@
-//! Every scenario's text can be read as the browser renders it. The unit tests of pictures look for text that overlaps.
+//! Tests that every scenario's text is legible as rendered by the browser. Overlapping text is covered by the pictures' unit tests.
 
 use crate::harness::visit;
 use anyhow::{Result, ensure};
 use switchyard::{builtin, clock::Time, link};
 
-/// The visible texts that are under 11 px after scaling, or end in an ellipsis within a drawing.
-const FAULTS: &str =
+/// Script that returns the visible texts that are under 11 px after scaling, or that end in an ellipsis within an SVG.
+/*>>FIND_ILLEGIBLE_TEXT*/ const FAULTS: &str =
     "const texts = document.evaluate('//*[@id=\"playground\"]//text()[normalize-space()]', document, null, 7);
     return Array.from({ length: texts.snapshotLength }, (_, index) => texts.snapshotItem(index)).flatMap((node) => {
         const [parent, text] = [node.parentElement, node.data.trim()];

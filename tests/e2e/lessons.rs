@@ -1,4 +1,4 @@
-//! The lessons in a browser: they fit every screen, axe-core finds nothing, and guesses are kept.
+//! Tests of the lessons: they fit every screen, pass axe-core's accessibility checks, and remember the reader's guesses.
 
 use anyhow::{Result, ensure};
 use fantoccini::{Locator, key::Key};
@@ -7,26 +7,26 @@ use serde_json::json;
 use crate::access::{axe, look};
 use crate::harness::{Page, few, visit, visit_under};
 
-/// The start and every lesson.
+/// Returns the names of the index page and of every lesson.
 fn pages() -> Vec<&'static str> {
     let contents = include_str!("../../static/learn/en/SUMMARY.md");
     contents.lines().filter_map(|line| line.split_once("](")?.1.strip_suffix(".md)")).collect()
 }
 
-/// The document of the first figure's frame, as `inner`.
-const FIRST: &str =
+/// Script prelude that binds `inner` to the document of the first figure's iframe.
+/*>>FIRST_FIGURE_PRELUDE*/ const FIRST: &str =
     "const inner = document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe')?.contentDocument;";
 
-/// Everything that a page loaded, and whether it is wider than its window.
+/// Script that returns the URLs of all resources that the page has loaded.
 const LOADED: &str = "return performance.getEntriesByType('resource').map(entry => entry.name)";
-const WIDER: &str = "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
+/*>>HORIZONTAL_OVERFLOW*/ const WIDER: &str = "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
 
 async fn open(page: &Page, path: &str) -> Result<()> {
     Ok(page.client.goto(&format!("{}learn/{path}", page.address)).await?)
 }
 
-/// A reader with this theme, for whom figures start by themselves or not.
-async fn reader(page: &Page, theme: &str, motion: &str) -> Result<()> {
+/// Emulates a colour scheme and a reduced-motion preference. The latter decides whether figures start automatically.
+/*>>set_preferences*/ async fn reader(page: &Page, theme: &str, motion: &str) -> Result<()> {
     let features = [("prefers-color-scheme", theme), ("prefers-reduced-motion", motion)];
     let features = features.map(|(name, value)| json!({ "name": name, "value": value }));
     page.chromium("Emulation.setEmulatedMedia", json!({ "features": features })).await.map(drop)
@@ -41,8 +41,8 @@ async fn axe_finds_nothing_on_any_lesson() -> Result<()> {
             reader(page, scheme, "reduce").await?;
             for name in pages() {
                 open(page, &format!("{folder}/{name}.html")).await?;
-                let all = "document.querySelectorAll('details').forEach(one => one.open = true)";
-                page.client.execute(all, Vec::new()).await?;
+                let expand_details = "document.querySelectorAll('details').forEach(one => one.open = true)";
+                page.client.execute(expand_details, Vec::new()).await?;
                 look(page, &axe, &format!("{folder}/{name}")).await?;
             }
         }
@@ -60,8 +60,8 @@ async fn lessons_fit_every_screen_and_load_no_wasm() -> Result<()> {
             for (width, folder) in [(1440, "en"), (768, "zh"), (390, "en"), (320, "zh")] {
                 page.size(width, 800).await?;
                 open(page, &format!("{folder}/{name}.html")).await?;
-                let wider = page.ask::<i32>(WIDER, Vec::new()).await?;
-                ensure!(wider <= 0, "{folder}/{name} is {wider} px wider than {width}");
+                let overflow = page.ask::<i32>(WIDER, Vec::new()).await?;
+                ensure!(overflow <= 0, "{folder}/{name} is {overflow} px wider than {width}");
                 let loaded = page.ask::<Vec<String>>(LOADED, Vec::new()).await?;
                 ensure!(loaded.iter().all(|file| !file.contains(".wasm")), "{folder}/{name} loads {loaded:?}");
             }
@@ -100,14 +100,14 @@ async fn a_slider_shows_another_run_and_a_guess_is_kept() -> Result<()> {
         ensure!(before != after && page.ask::<bool>(last, Vec::new()).await?, "{before}\n{after}");
 
         page.holds("the rest to be folded", "!one('.exercise').checkVisibility()").await?;
-        // Without its picture a question is answered at once.
+        // A question without a figure reveals its answer immediately.
         let guess = "const question = document.querySelector('.question'); question.querySelector('.open')?.remove();
             question.querySelector(`input:not([value='${question.querySelector('details').dataset.right}'])`).click();
             question.querySelector('summary').click()";
         page.client.execute(guess, Vec::new()).await?;
         let guessed = "return document.querySelector('.question').dataset.guessed || ''";
-        let told = async || Ok((page.ask::<String>(guessed, Vec::new()).await? == "wrong").then_some(()));
-        page.until("the verdict", told).await?;
+        let is_marked_wrong = async || Ok((page.ask::<String>(guessed, Vec::new()).await? == "wrong").then_some(()));
+        page.until("the verdict", is_marked_wrong).await?;
         open(page, "en/queues.html").await?;
         ensure!(page.ask::<String>(guessed, Vec::new()).await? == "wrong", "the guess is kept");
         let ticks = page.ask::<usize>("return document.querySelectorAll('.contents .done').length", Vec::new()).await?;
@@ -137,7 +137,7 @@ async fn a_slider_acts_on_the_figure_that_runs() -> Result<()> {
     visit("lesson_varies", async |page| {
         reader(page, "light", "reduce").await?;
         open(page, "en/turns.html").await?;
-        let turn = "const [done] = arguments, box = document.querySelector('[data-slider]');
+        let change_variant = "const [done] = arguments, box = document.querySelector('[data-slider]');
             const figure = box.querySelector('switchyard-figure'), frame = () => figure.shadowRoot.querySelector('iframe');
             // It plays once it is ready, so the seek comes after that.
             figure.state().then(() => figure.seek('9s')).then(async (before) => {
@@ -148,8 +148,8 @@ async fn a_slider_acts_on_the_figure_that_runs() -> Result<()> {
                 done([first === frame(), before.view.now === after.view.now, before.fingerprint !== after.fingerprint]);
             })";
         page.holds("the element", "customElements.get('switchyard-figure')").await?;
-        let kept = page.client.execute_async(turn, Vec::new()).await?;
-        ensure!(kept == serde_json::json!([true, true, true]), "the same frame, the same moment, another run: {kept}");
+        let checks = page.client.execute_async(change_variant, Vec::new()).await?;
+        ensure!(checks == serde_json::json!([true, true, true]), "the same frame, the same moment, another run: {checks}");
         Ok(())
     })
     .await
@@ -165,23 +165,23 @@ async fn after_a_prediction_the_figure_runs_on_to_the_answer() -> Result<()> {
         let guess = "document.querySelector('.question input[value=\"0\"]').click();
             document.querySelector('.question summary').click()";
         page.client.execute(guess, Vec::new()).await?;
-        // The answer stands below the figure when the run has come there, not before.
-        let seen = "const question = document.querySelector('.question');
+        // The answer appears below the figure only once the run has reached it.
+        let read_state = "const question = document.querySelector('.question');
             const inner = question.querySelector('switchyard-figure')?.shadowRoot.querySelector('iframe')?.contentDocument;
             const time = inner?.querySelector('[data-testid=time]')?.textContent ?? '';
             const playing = inner?.querySelector('.page')?.dataset.playing === 'true';
             return [time, playing, question.querySelector('.answer').checkVisibility()]";
-        let first = page.until("the figure to run", async || {
-            Ok(Some(page.ask::<(String, bool, bool)>(seen, Vec::new()).await?).filter(|seen| seen.1))
-        });
-        let first = first.await?;
-        ensure!(!first.2, "{first:?}");
-        page.grant(u32::MAX).await?;
-        let last = page.until("the answer", async || {
-            Ok(Some(page.ask::<(String, bool, bool)>(seen, Vec::new()).await?).filter(|seen| seen.2))
-        });
-        let last = last.await?;
-        ensure!(!last.1 && last.0 > first.0, "{first:?} {last:?}");
+        let state = async || page.ask::<(String, bool, bool)>(read_state, Vec::new()).await;
+let playing = async || Ok(Some(state().await?).filter(|(_, is_playing, _)| *is_playing));
+let first = page.until("the figure to run", playing).await?;
+let (first_time, _, is_answered) = &first;
+ensure!(!is_answered, "{first:?}");
+page.grant(u32::MAX).await?;
+let answered = async || Ok(Some(state().await?).filter(|(_, _, is_answered)| *is_answered));
+let last = page.until("the answer", answered).await?;
+let (last_time, is_playing, _) = &last;
+ensure!(!is_playing, "{first:?} {last:?}");
+ensure!(last_time > first_time, "{first:?} {last:?}");
         Ok(())
     })
     .await
@@ -191,18 +191,18 @@ async fn after_a_prediction_the_figure_runs_on_to_the_answer() -> Result<()> {
 #[ignore = "with --all"]
 async fn the_lessons_open_in_the_language_that_was_chosen() -> Result<()> {
     visit("lesson_language", async |page| {
-        let here = async |path: &str| {
+        let wait_for_path = async |path: &str| {
             let script = "return location.pathname";
-            let there = async || Ok(page.ask::<String>(script, Vec::new()).await?.ends_with(path).then_some(()));
-            page.until(path, there).await
+            let has_arrived = async || Ok(page.ask::<String>(script, Vec::new()).await?.ends_with(path).then_some(()));
+            page.until(path, has_arrived).await
         };
         open(page, "").await?;
-        here("/learn/en/index.html").await?;
+        wait_for_path("/learn/en/index.html").await?;
         open(page, "en/log.html").await?;
         page.client.execute("document.querySelector('[data-lang]').click()", Vec::new()).await?;
-        here("/learn/zh/log.html").await?;
+        wait_for_path("/learn/zh/log.html").await?;
         open(page, "").await?;
-        here("/learn/zh/index.html").await
+        wait_for_path("/learn/zh/index.html").await
     })
     .await
 }

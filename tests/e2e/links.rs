@@ -1,6 +1,4 @@
-//! Every link of the built site, followed as a browser would with the site in a folder of its host. A link inside must
-//! lead to a file, and its fragment to an element there or, on the playground, to a run. What leaves the site is only read
-//! and listed in `target/e2e/outside.txt`: no test asks the network.
+//! Checks every link of the built site, resolved as if the site were hosted in a subdirectory. An internal link must lead to a file, and its fragment to an element or, in the playground, to a run. External links are only parsed and listed in `target/e2e/outside.txt`; no test uses the network.
 
 mod said;
 
@@ -19,53 +17,53 @@ use xtask::{files::files, site};
 use crate::harness::{root, scratch};
 use said::{Said, Use};
 
-/// Where the site is put for a while: nothing may be looked for above it.
+/// The pretend base URL of the site. No link may lead above it.
 const BASE: &str = "https://site.invalid/switchyard/";
 
-/// What every file of the site says, by the file's path.
+/// The links and anchors of every file of the site, by path.
 struct Site(BTreeMap<String, Said>);
 
 impl Site {
     fn read(folder: &Path) -> Result<Self> {
-        let mut all = BTreeMap::new();
+        let mut by_path = BTreeMap::new();
         for file in files(folder)? {
             if file.starts_with(folder.join(site::SHOTS)) {
                 continue;
             }
             let name = file.strip_prefix(folder)?.to_string_lossy().replace('\\', "/");
             let content = fs::read(&file).with_context(|| format!("cannot read {name}"))?;
-            all.insert(name.clone(), Said::of(&name, &content).with_context(|| name)?);
+            by_path.insert(name.clone(), Said::of(&name, &content).with_context(|| name)?);
         }
-        Ok(Self(all))
+        Ok(Self(by_path))
     }
 
-    /// What is wrong with the link, if anything is; and the address where it leaves the site.
-    fn follow(&self, from: &str, link: &str, used: Use) -> Result<Option<Url>> {
+    /// Resolves and checks `link`, found in the file `from`. Returns its URL if it is external, and an error if it is broken.
+    fn follow(&self, from: &str, link: &str, kind: Use) -> Result<Option<Url>> {
         ensure!(!link.starts_with('/'), "it begins at the root of the host");
-        let to = Url::parse(BASE)?.join(from)?.join(link)?;
-        ensure!(to.host() != Url::parse(BASE)?.host() || to.as_str().starts_with(BASE), "it leads above the site");
-        if !to.as_str().starts_with(BASE) {
-            outside(&to)?;
-            return Ok(Some(to));
+        let target = Url::parse(BASE)?.join(from)?.join(link)?;
+        ensure!(target.host() != Url::parse(BASE)?.host() || target.as_str().starts_with(BASE), "it leads above the site");
+        if !target.as_str().starts_with(BASE) {
+            outside(&target)?;
+            return Ok(Some(target));
         }
-        let path = to.path().strip_prefix(Url::parse(BASE)?.path()).context("the base is a prefix")?;
+        let path = target.path().strip_prefix(Url::parse(BASE)?.path()).context("the base is a prefix")?;
         let path = percent_encoding::percent_decode_str(path).decode_utf8()?.into_owned();
         let name = if path.is_empty() || path.ends_with('/') { format!("{path}index.html") } else { path };
         let folder = format!("{name}/index.html");
         ensure!(!self.0.contains_key(&folder), "it leads to a folder without its slash: a detour at best");
-        if used == Use::Folder {
+        if kind == Use::Folder {
             return Ok(None);
         }
-        let said = self.0.get(&name).context("there is no such file")?;
-        self.arrive(said, &to)?;
+        let file = self.0.get(&name).context("there is no such file")?;
+        self.arrive(file, &target)?;
         Ok(None)
     }
 
-    /// Looks at what a link says of the place inside the page.
-    fn arrive(&self, said: &Said, to: &Url) -> Result<()> {
-        let fragment = percent_encoding::percent_decode_str(to.fragment().unwrap_or_default()).decode_utf8()?;
+    /// Checks that the fragment and query of `target` are valid for the page `file`.
+    /*>>check_fragment*/ fn arrive(&self, file: &Said, target: &Url) -> Result<()> {
+        let fragment = percent_encoding::percent_decode_str(target.fragment().unwrap_or_default()).decode_utf8()?;
         switchyard_script::install();
-        match said.program {
+        match file.program {
             Some(said::Program::Playground) if matches!(&*fragment, "jobs" | "cluster" | "write") => {}
             Some(said::Program::Playground)
                 if fragment.strip_prefix("practice=").and_then(switchyard::jobs::Method::of_key).is_some() => {}
@@ -75,30 +73,30 @@ impl Site {
                 LabInput::open(&fragment).map_err(anyhow::Error::msg)?;
             }
             Some(said::Program::Embed) => {
-                let said = [to.fragment(), to.query()].map(|text| text.unwrap_or_default().as_bytes());
+                let parameters = [target.fragment(), target.query()].map(|text| text.unwrap_or_default().as_bytes());
                 let value = |key: &str| {
-                    let mut pairs = said.iter().flat_map(|text| url::form_urlencoded::parse(text));
+                    let mut pairs = parameters.iter().flat_map(|text| url::form_urlencoded::parse(text));
                     pairs.find(|(name, _)| name == key).map(|(_, value)| value.into_owned())
                 };
-                let wanted = EmbedOptions::read(value).map_err(anyhow::Error::msg)?;
-                wanted.open().map_err(anyhow::Error::msg)?;
+                let options = EmbedOptions::read(value).map_err(anyhow::Error::msg)?;
+                options.open().map_err(anyhow::Error::msg)?;
             }
             _ => ensure!(
-                fragment.is_empty() || said.ids.contains(fragment.as_ref()),
+                fragment.is_empty() || file.ids.contains(fragment.as_ref()),
                 "nothing on that page has the id {fragment:?}"
             ),
         }
         Ok(())
     }
 
-    /// Every link that leads nowhere, and every address outside with one file that names it.
+    /// Returns all broken links, and every external URL with one file that contains it.
     fn check(&self) -> (Vec<String>, BTreeMap<Url, &str>) {
         let mut dead = BTreeSet::new();
-        let mut outside = BTreeMap::new();
-        for (from, said) in &self.0 {
-            for (link, used) in &said.links {
-                match self.follow(from, link, *used) {
-                    Ok(Some(to)) => drop(outside.insert(to, from.as_str())),
+        let mut external = BTreeMap::new();
+        for (from, file) in &self.0 {
+            for (link, kind) in &file.links {
+                match self.follow(from, link, *kind) {
+                    Ok(Some(target)) => drop(external.insert(target, from.as_str())),
                     Ok(None) => {}
                     Err(error) => {
                         let short: String = link.chars().take(80).collect();
@@ -107,19 +105,19 @@ impl Site {
                 }
             }
         }
-        (dead.into_iter().collect(), outside)
+        (dead.into_iter().collect(), external)
     }
 }
 
-/// What an address outside of the site has to be.
-fn outside(to: &Url) -> Result<()> {
-    match to.scheme() {
+/// Checks that an external URL has an allowed scheme and a plausible form.
+/*>>check_external*/ fn outside(target: &Url) -> Result<()> {
+    match target.scheme() {
         "https" | "http" => {
-            let host = to.host_str().unwrap_or_default();
+            let host = target.host_str().unwrap_or_default();
             ensure!(host.contains('.') && !host.ends_with(".invalid"), "no public host is called {host:?}");
         }
-        "mailto" => ensure!(to.path().contains('@'), "no address for mail"),
-        "data" => ensure!(to.path().contains(','), "data without content"),
+        "mailto" => ensure!(target.path().contains('@'), "no address for mail"),
+        "data" => ensure!(target.path().contains(','), "data without content"),
         other => anyhow::bail!("no link of ours begins with {other}:"),
     }
     Ok(())
@@ -130,12 +128,12 @@ fn no_link_is_dead_under_a_base_path() -> Result<()> {
     let folder = site::dist(&root()?);
     ensure!(folder.join("index.html").is_file(), "there is no site to test: `cargo xtask build` makes it");
     let site = Site::read(&folder)?;
-    let (dead, outside) = site.check();
-    let lines = outside.iter().filter(|(to, _)| to.scheme() != "data").map(|(to, from)| format!("{to}  {from}\n"));
+    let (dead, external) = site.check();
+    let lines = external.iter().filter(|(target, _)| target.scheme() != "data").map(|(target, from)| format!("{target}  {from}\n"));
     fs::write(scratch()?.join("outside.txt"), lines.collect::<String>())?;
     ensure!(dead.is_empty(), "{} links lead nowhere:\n{}", dead.len(), dead.join("\n"));
-    let links: usize = site.0.values().map(|said| said.links.len()).sum();
-    ensure!(links > 500 && outside.len() > 10, "few links were found: {links}, {} of them outside", outside.len());
+    let links: usize = site.0.values().map(|file| file.links.len()).sum();
+    ensure!(links > 500 && external.len() > 10, "few links were found: {links}, {} of them outside", external.len());
     Ok(())
 }
 
@@ -168,7 +166,7 @@ fn each_kind_of_dead_link_is_found() -> Result<()> {
         fs::write(file, content)?;
     }
     let site = Site::read(&folder)?;
-    let (dead, outside) = site.check();
+    let (dead, external) = site.check();
     let named: Vec<_> = dead.iter().filter_map(|line| line.split(": ").nth(1)).collect();
     let expected = [
         "no-sheet.css",
@@ -194,6 +192,6 @@ fn each_kind_of_dead_link_is_found() -> Result<()> {
         "./c.js",
     ];
     ensure!(named == expected, "found {dead:#?}");
-    ensure!(outside.len() == 3, "outside: {outside:?}");
+    ensure!(external.len() == 3, "outside: {external:?}");
     Ok(())
 }

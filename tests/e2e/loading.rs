@@ -1,4 +1,4 @@
-//! While the program is on its way: what is shown, what is kept, and what is offered when it does not come.
+//! Tests of loading the wasm module: what is shown meanwhile, which input is remembered, and what is offered if loading fails.
 
 use std::fs;
 
@@ -13,8 +13,8 @@ use crate::files::open_file;
 use crate::harness::{Page, copy_under, root, visit, visit_at};
 use crate::leader::{leader, seats};
 
-/// Holds the program back after a part of it, until `release` is called. Counts its downloads in the top window.
-const HOLD: &str = "
+/// Script that stalls the wasm download at 40 % until `release` is called, and counts the downloads in the top window.
+/*>>STALL_DOWNLOAD*/ const HOLD: &str = "
     const plain = fetch;
     top.held ??= new Promise((go) => (top.release = go));
     fetch = async (address, ...rest) => {
@@ -31,12 +31,12 @@ const HOLD: &str = "
         } }));
     }";
 
-/// Waits until an element says these words.
-async fn shows(page: &Page, selector: &str, words: &str) -> Result<()> {
+/// Waits until the element at `selector` is visible and contains `expected`.
+/*>>wait_for_text*/ async fn shows(page: &Page, selector: &str, expected: &str) -> Result<()> {
     let script =
         "const it = document.querySelector(arguments[0]); return it?.checkVisibility() ? it.textContent : null";
-    let said = async || page.ask::<Option<String>>(script, vec![json!(selector)]).await;
-    page.until(&format!("{selector} to say {words:?}"), async || Ok(said().await?.filter(|text| text.contains(words))))
+    let read_text = async || page.ask::<Option<String>>(script, vec![json!(selector)]).await;
+    page.until(&format!("{selector} to say {expected:?}"), async || Ok(read_text().await?.filter(|text| text.contains(expected))))
         .await
         .map(drop)
 }
@@ -51,17 +51,17 @@ async fn release(page: &Page) -> Result<()> {
     page.ask("release()", Vec::new()).await
 }
 
-async fn has_crashed(page: &Page) -> Result<()> {
-    let crashed = async || Ok(seats(page).await?.into_iter().find(|seat| seat.health == "crashed"));
+/*>>wait_for_crash*/ async fn has_crashed(page: &Page) -> Result<()> {
+    let crashed = async || Ok(seats(page).await?.into_iter().find(|node| node.health == "crashed"));
     page.until("a control node to be down", crashed).await.map(drop)
 }
 
 #[tokio::test]
-async fn headline_still_and_progress_come_first_and_a_click_is_kept() -> Result<()> {
+async fn loading_screen_shows_headline_poster_and_progress_and_replays_a_click() -> Result<()> {
     visit("loading_click", async |page| {
         hold_and_load(page, "play/").await?;
         shows(page, ".waiting .lead p", scenario_headline(Lang::En, "playground").context("it has one")?).await?;
-        // Progress counts unpacked bytes, and the parts of a program pack differently.
+        // Progress counts decompressed bytes, and the compression ratio varies within the module.
         let is_partly = "return /(3|4)[0-9] %/.test(document.querySelector('.waiting .loading').textContent) || null";
         page.until("about 40 %", async || page.ask::<Option<bool>>(is_partly, Vec::new()).await).await?;
         let still = "return document.querySelector('.poster[src$=\"en/play-playground.svg\"]')?.naturalWidth";
@@ -71,9 +71,9 @@ async fn headline_still_and_progress_come_first_and_a_click_is_kept() -> Result<
         release(page).await?;
         has_crashed(page).await?;
         // A second visit downloads nothing.
-        let is_kept =
+        let is_cached =
             "return caches.match(new URL(document.querySelector('[data-wasm]').dataset.wasm, location)).then(Boolean)";
-        page.until("the cache", async || Ok(page.ask::<bool>(is_kept, Vec::new()).await?.then_some(()))).await?;
+        page.until("the cache", async || Ok(page.ask::<bool>(is_cached, Vec::new()).await?.then_some(()))).await?;
         page.open("").await?;
         ensure!(page.ask::<Option<u32>>("return window.downloads", Vec::new()).await?.is_none());
         Ok(())
@@ -83,7 +83,7 @@ async fn headline_still_and_progress_come_first_and_a_click_is_kept() -> Result<
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_scenario_has_its_headline_in_chinese_and_a_link_a_sentence_and_a_key_is_kept() -> Result<()> {
+async fn loading_screen_is_translated_for_scenarios_and_links_and_replays_a_key() -> Result<()> {
     visit("loading_key", async |page| {
         page.before_pages("localStorage['switchyard.lang'] = 'zh-CN'").await?;
         hold_and_load(page, "play/#metastable").await?;
@@ -164,7 +164,7 @@ async fn after_a_new_deployment_the_page_offers_to_reload_and_keeps_its_run() ->
         page.until("the offer", async || crate::offline::offered(page).await).await?;
         page.ask::<()>("window.before = true", Vec::new()).await?;
         crate::offline::press(page, 0).await?;
-        let is_new = async || Ok(page.ask::<bool>("return !window.before", Vec::new()).await.ok().filter(|it| *it));
+        let is_new = async || Ok(page.ask::<bool>("return !window.before", Vec::new()).await.ok().filter(|reloaded| *reloaded));
         page.until("the reload", is_new).await?;
         has_crashed(page).await?;
         page.complaints().await.map(drop)
@@ -189,7 +189,7 @@ async fn a_link_with_a_script_blocks_on_no_request() -> Result<()> {
     .await
 }
 
-/// Takes the type from whatever is fetched.
+/// Script that strips the content type from every `fetch` response.
 const UNTYPED: &str = "
     const typed = fetch;
     fetch = async (...asked) => new Response(await (await typed(...asked)).arrayBuffer());";

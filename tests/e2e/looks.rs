@@ -1,4 +1,4 @@
-//! Light and dark, from a wide screen to a small phone: nothing scrolls sideways, and the transport is always there.
+//! Layout tests in both themes, from a wide screen to a small phone: nothing overflows horizontally, and the playback controls stay visible.
 
 use anyhow::{Result, ensure};
 use serde_json::json;
@@ -24,14 +24,14 @@ async fn nothing_scrolls_sideways_in_dark() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_division_that_was_chosen_is_there_at_the_first_paint() -> Result<()> {
+async fn stored_layout_applies_at_the_first_paint() -> Result<()> {
     visit("division_at_the_first_paint", async |page| {
-        // A frame may come before the parser has reached the page's parts.
+        // An animation frame can fire before the parser has reached the page's elements.
         let watch = "requestAnimationFrame(function look() {
             const page = document.querySelector('.page:has(.transport)');
             if (page) window.painted = page.dataset.closer ?? ''; else requestAnimationFrame(look);
         })";
-        for (newcomer, wanted) in [(false, "true"), (true, "")] {
+        for (newcomer, expected) in [(false, "true"), (true, "")] {
             if newcomer {
                 page.as_a_newcomer().await?;
             }
@@ -39,7 +39,7 @@ async fn a_division_that_was_chosen_is_there_at_the_first_paint() -> Result<()> 
             page.open("").await?;
             let painted: String =
                 page.until("a frame", async || page.ask("return window.painted", vec![]).await).await?;
-            ensure!(painted == wanted, "{painted:?} is not {wanted:?}");
+            ensure!(painted == expected, "{painted:?} is not {expected:?}");
         }
         Ok(())
     })
@@ -85,16 +85,16 @@ async fn every_size(page: &Page, theme: &str) -> Result<()> {
     Ok(())
 }
 
-const STYLESHEET: &str = "return document.querySelector('dialog[open], [role=dialog]') !== null";
+/*>>IS_DIALOG_OPEN*/ const STYLESHEET: &str = "return document.querySelector('dialog[open], [role=dialog]') !== null";
 
-/// Nothing is wider than the window, and all of the transport is within it.
-pub async fn fits(page: &Page, what: &str) -> Result<()> {
+/// Checks that nothing is wider than the window and that all playback controls are inside it.
+/*>>check_fits_window*/ pub async fn fits(page: &Page, description: &str) -> Result<()> {
     let problems: Vec<String> = page.ask(FITS, Vec::new()).await?;
-    ensure!(problems.is_empty(), "{what}: {}", problems.join(", "));
+    ensure!(problems.is_empty(), "{description}: {}", problems.join(", "));
     Ok(())
 }
 
-const FITS: &str = r#"
+/*>>FIND_OVERFLOW*/ const FITS: &str = r#"
 const found = [];
 const root = document.documentElement;
 if (root.scrollWidth > innerWidth || document.body.scrollWidth > innerWidth) {

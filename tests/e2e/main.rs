@@ -1,14 +1,10 @@
-//! The built site in a real browser, as a reader meets it. `cargo xtask test` builds the site and runs this; alone:
-//! `cargo xtask build --debug`, then `cargo test --test e2e`.
+//! End-to-end tests of the built site in a real browser. `cargo xtask test` builds the site and runs them. To run only these, use `cargo xtask build --debug` and then `cargo test --test e2e`.
 //!
-//! Every test has a tab and an origin of its own. It waits for what it expects instead of sleeping, and fails with an error
-//! instead of a panic, so that the page at that moment is left as a picture in `target/e2e/`.
+//! Every test has its own tab and origin. Tests wait for conditions instead of sleeping, and return errors instead of panicking, so that a screenshot of the failure can be saved in `target/e2e/`.
 //!
-//! The page's time passes while a test acts, and on a busy machine a test is slow. So a test that depends on a moment opens a
-//! link to it (`open_at`), takes a scenario in which nothing intervenes (`open_calm`), or holds the clock (`virtual_clock`).
+//! Simulated time keeps passing while a test acts, and tests are slow on a busy machine. A test that depends on timing therefore opens a link to a fixed time (`open_at`), uses a scenario without scripted faults (`open_calm`), or controls the clock (`virtual_clock`).
 //!
-//! By default a reader's main paths run. `cargo xtask test --all` takes the published build, and adds the tests that are marked
-//! `#[ignore = "with --all"]`, and every width, theme and page of which `few` otherwise takes a sample.
+//! Only the main user journeys run by default. `cargo xtask test --all` uses the published build, and adds the tests marked `#[ignore = "with --all"]` and every width, theme and page that is otherwise only sampled.
 
 mod newcomer;
 mod pictures;

@@ -1,4 +1,4 @@
-//! A teacher's own exercise: made by clicks, solved from its link in another browser, and checked in the class table.
+//! Tests of custom exercises: a teacher creates one by clicking, a student solves it from its link in another browser, and the class table verifies the code.
 
 use anyhow::{Error, Result, ensure};
 use serde_json::json;

@@ -1,4 +1,4 @@
-//! The ES module as scripts meet it: in a page under a strict policy, in Node, and before the TypeScript compiler.
+//! Tests of the ES module: in a page with a strict Content Security Policy, in Node, and with the TypeScript compiler.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
@@ -15,12 +15,12 @@ use xtask::{scope::needed, site, step::on_path, tools};
 use crate::access::{axe, look};
 use crate::harness::{Background, Page, free_port, root, scratch, visit_at, visit_under};
 
-/// Runs that between them have every part of the world.
+/// Scenarios that together cover every part of the simulator.
 const RUNS: [&str; 6] = ["playground", "leader-crash", "crash-loop", "kube-funnel", "graph-heft", "sessions-maglev"];
 
 const EXAMPLE: &str = "module/examples/page.html";
 
-/// What a script in the page of the example comes to; `module` is the module there.
+/// Runs `script` in the example page, with the ES module bound to `module`, and returns its result.
 async fn script(page: &Page, script: &str) -> Result<Value> {
     let script = format!(
         "const done = arguments[0];
@@ -32,7 +32,7 @@ async fn script(page: &Page, script: &str) -> Result<Value> {
     Ok(answer["value"].take())
 }
 
-/// A session in the page and natively comes to the same events, and so does a run without a past.
+/// Both a `Session` and a plain `run` in the page produce the same events as native code.
 #[tokio::test]
 async fn runs_in_a_page_are_those_of_the_command_line() -> Result<()> {
     visit_under("module_runs", "switchyard/", async |page| {
@@ -42,20 +42,20 @@ async fn runs_in_a_page_are_those_of_the_command_line() -> Result<()> {
                 .map_err(|problem| anyhow::anyhow!("{key}: {problem:?}"))?;
             let mut fingerprint = Fingerprint::default();
             world.run(Time::NEVER, &mut fingerprint);
-            let own = json!([fingerprint.to_string(), world.next_seq().0, true]);
-            let told = format!(
+            let native = json!([fingerprint.to_string(), world.next_seq().0, true]);
+            let code = format!(
                 "const session = new module.Session('{key}'); session.seek(session.until / 3);
                  return [module.run('{key}'), session.run()].map((end) => [end.fingerprint, end.events, end.over && end.met]);"
             );
-            let theirs = script(page, &told).await?;
-            ensure!(theirs == json!([own, own]), "{key}: {own} natively, and {theirs} in the page");
+            let in_page = script(page, &code).await?;
+            ensure!(in_page == json!([native, native]), "{key}: {native} natively, and {in_page} in the page");
         }
         Ok(())
     })
     .await
 }
 
-/// The interpreter is another wasm program there, which is fetched for the first script.
+/// In a page the Rhai interpreter is a separate wasm module, which is fetched when the first script needs it.
 #[tokio::test]
 #[ignore = "with --all"]
 async fn scripts_in_a_page_run_and_stop_as_on_the_command_line() -> Result<()> {
@@ -70,23 +70,23 @@ async fn scripts_in_a_page_run_and_stop_as_on_the_command_line() -> Result<()> {
             let mut fingerprint = Fingerprint::default();
             world.run(Time::NEVER, &mut fingerprint);
             let halt = world.script_fault().map(ToString::to_string);
-            let told = format!(
+            let code = format!(
                 "const text = {}, session = new module.Session(text); let thrown = null;
                  for (const at of [100, 1, 100]) session.seek(at);
                  try {{ module.run(text); }} catch (error) {{ thrown = error.reason; }}
                  return [session.fingerprint, session.scriptError ?? null, thrown];",
                 json!(scenario.to_yaml())
             );
-            let own = json!([fingerprint.to_string(), halt, halt]);
-            let theirs = script(page, &told).await?;
-            ensure!(own == theirs, "{own} natively, and {theirs} in the page");
+            let native = json!([fingerprint.to_string(), halt, halt]);
+            let in_page = script(page, &code).await?;
+            ensure!(native == in_page, "{native} natively, and {in_page} in the page");
         }
         Ok(())
     })
     .await
 }
 
-/// Each line says what has to be true.
+/// Pairs of a description and a script that must return `true`.
 const CLAIMS: [(&str, &str); 10] = [
     ("later keys go in and come out", "const s = new Session({ version: 1, context_switch: 1, nodes: [{}], workload: [{ tasks: [{ work: 2, io_bursts: [{ after: 1, length: 5 }] }, { work: 1 }] }] });
       return [s.link(), s.scenario(), s.yaml()].every((source) => module.run(source).metrics.makespan === 8)"),
@@ -113,7 +113,7 @@ const CLAIMS: [(&str, &str); 10] = [
       return cycle.sequence_one_cycle === 'aabacaa' && wrong.error.path === 'cases[1].weights'"),
 ];
 
-/// Calls that throw, and what.
+/// Calls that must throw, each with the start of the expected error.
 const THROWN: [(&str, &str); 9] = [
     (
         "new Session('version: 1\\nnodes: [{cpu: -2}]')",
@@ -152,31 +152,31 @@ const THROWN: [(&str, &str); 9] = [
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_session_goes_to_and_fro_and_says_what_is_wrong() -> Result<()> {
+async fn session_seeks_and_branches_and_throws_descriptive_errors() -> Result<()> {
     visit_under("module_session", "switchyard/", async |page| {
         page.client.goto(&format!("{}{EXAMPLE}", page.address)).await?;
-        for (claim, how) in CLAIMS {
-            let told = script(page, &format!("const {{ Session }} = module; {how}")).await?;
-            ensure!(told == json!(true), "not so: {claim}: {told}");
+        for (claim, code) in CLAIMS {
+            let result = script(page, &format!("const {{ Session }} = module; {code}")).await?;
+            ensure!(result == json!(true), "not so: {claim}: {result}");
         }
         for (call, expected) in THROWN {
-            let how = format!(
+            let code = format!(
                 "const {{ Session }} = module; try {{ {call}; return 'nothing' }} catch (error) {{
                  const {{ name, path, line, column, reason, message }} = error;
                  if (!(error instanceof Error) || reason && !message.endsWith(reason)) return String(error);
                  return [name, path, line, column, reason].map(String).join(' ') + (reason ? '' : ' ' + message) }}"
             );
-            let told = script(page, &how).await?;
-            ensure!(told.as_str().is_some_and(|told| told.starts_with(expected)), "{call}: {told}");
+            let result = script(page, &code).await?;
+            ensure!(result.as_str().is_some_and(|message| message.starts_with(expected)), "{call}: {result}");
         }
-        // A program that breaks says so, and takes no calls any more.
-        let how = "const names = []; for (const call of [() => module.breakOnPurpose(), () => module.version(), () => module.run('bursts')]) {
+        // After a panic the module throws `BrokenError` and refuses to run anything.
+        let code = "const names = []; for (const call of [() => module.breakOnPurpose(), () => module.version(), () => module.run('bursts')]) {
             try { call(); names.push('fine') } catch (error) { names.push(error.name); names.seed ??= [error.seed, error.calls.at(-1), error.message] } }
             return [names, names.seed]";
-        let told = script(page, how).await?;
-        ensure!(told[0] == json!(["BrokenError", "fine", "BrokenError"]), "{told}");
-        ensure!(told[1][0].is_number() && told[1][1] == json!("breakOnPurpose"), "{told}");
-        ensure!(told[1][2].as_str().is_some_and(|message| message.contains("this was on purpose")), "{told}");
+        let result = script(page, code).await?;
+        ensure!(result[0] == json!(["BrokenError", "fine", "BrokenError"]), "{result}");
+        ensure!(result[1][0].is_number() && result[1][1] == json!("breakOnPurpose"), "{result}");
+        ensure!(result[1][2].as_str().is_some_and(|message| message.contains("this was on purpose")), "{result}");
         Ok(())
     })
     .await
@@ -184,7 +184,7 @@ async fn a_session_goes_to_and_fro_and_says_what_is_wrong() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn the_example_page_crashes_the_leader_and_tells_the_election() -> Result<()> {
+async fn example_page_crashes_the_leader_and_logs_the_election() -> Result<()> {
     visit_under("module_example", "switchyard/", async |page| {
         page.client.goto(&format!("{}{EXAMPLE}", page.address)).await?;
         leads(page, "leads term 1.").await?;
@@ -207,26 +207,26 @@ async fn the_example_page_crashes_the_leader_and_tells_the_election() -> Result<
     .await
 }
 
-async fn leads(page: &Page, words: &str) -> Result<()> {
-    let said = async || {
-        let said: String = page.ask("return document.querySelector('#leader').textContent", vec![]).await?;
-        Ok(said.contains(words).then_some(()))
+/*>>wait_for_leader_text*/ async fn leads(page: &Page, expected: &str) -> Result<()> {
+    let has_text = async || {
+        let text: String = page.ask("return document.querySelector('#leader').textContent", vec![]).await?;
+        Ok(text.contains(expected).then_some(()))
     };
-    page.until(words, said).await
+    page.until(expected, has_text).await
 }
 
 async fn press(page: &Page, id: &str) -> Result<()> {
     page.ask(&format!("document.querySelector('#{id}').click()"), vec![]).await
 }
 
-/// The folder with the module.
+/// Returns the folder of the built module.
 fn folder() -> Result<PathBuf> {
     let folder = site::dist(&root()?).join(FOLDER);
     ensure!(folder.join("node.js").is_file(), "there is no module to test: `cargo xtask build` makes it");
     Ok(folder)
 }
 
-/// A folder with copies of these files of the module: the site stays as it is.
+/// Copies `files` of the module to a scratch folder and returns it, so that tests do not modify the site.
 fn copied(name: &str, files: &[&str]) -> Result<PathBuf> {
     let copy = scratch()?.join(name);
     fs::create_dir_all(copy.join("examples"))?;
@@ -236,25 +236,25 @@ fn copied(name: &str, files: &[&str]) -> Result<PathBuf> {
     Ok(copy)
 }
 
-/// What Node prints; nothing where it is not installed.
+/// Runs Node in `folder` and returns its output, or `None` if Node is not installed.
 fn node(folder: &Path, arguments: &[&str]) -> Result<Option<String>> {
     let Some(node) = needed("Node", on_path("node")) else { return Ok(None) };
     let output = Command::new(node).args(arguments).current_dir(folder).output()?;
-    let [said, wrong] = [output.stdout, output.stderr].map(|text| String::from_utf8_lossy(&text).into_owned());
-    ensure!(output.status.success(), "node {}: {said}{wrong}", arguments.join(" "));
-    Ok(Some(said))
+    let [stdout, stderr] = [output.stdout, output.stderr].map(|text| String::from_utf8_lossy(&text).into_owned());
+    ensure!(output.status.success(), "node {}: {stdout}{stderr}", arguments.join(" "));
+    Ok(Some(stdout))
 }
 
-/// Kleinrock, Queueing Systems I, section 5.7: an M/M/1 queue in order of arrival makes wait ρ/(1 − ρ) times the mean service.
+/// Kleinrock, Queueing Systems I, section 5.7: the mean wait in an M/M/1 FCFS queue is ρ/(1 − ρ) times the mean service time.
 #[test]
 fn the_example_for_node_sweeps_the_load_under_two_disciplines() -> Result<()> {
-    let Some(said) = node(&folder()?, &["examples/node.mjs"])? else { return Ok(()) };
-    let rows: Vec<Vec<f64>> = said
+    let Some(stdout) = node(&folder()?, &["examples/node.mjs"])? else { return Ok(()) };
+    let rows: Vec<Vec<f64>> = stdout
         .lines()
         .skip(1)
         .map(|line| line.split_whitespace().filter_map(|word| word.parse().ok()).collect())
         .collect();
-    ensure!(rows.len() == 5 && rows.iter().all(|row| row.len() == 3), "{said}");
+    ensure!(rows.len() == 5 && rows.iter().all(|row| row.len() == 3), "{stdout}");
     for row in &rows {
         let [load, fcfs, sjf] = row[..] else { unreachable!("it was counted") };
         let theory = load / (1.0 - load);
@@ -266,7 +266,7 @@ fn the_example_for_node_sweeps_the_load_under_two_disciplines() -> Result<()> {
     Ok(())
 }
 
-/// The same run in Node, read from beside the script, and with the bytes given.
+/// Node produces the golden fingerprint whether the module finds its wasm file itself or is passed the bytes.
 #[test]
 #[ignore = "with --all"]
 fn node_runs_the_same_with_and_without_its_own_entry() -> Result<()> {
@@ -280,13 +280,13 @@ fn node_runs_the_same_with_and_without_its_own_entry() -> Result<()> {
         "import { initSync, run } from './switchyard.js'; import { readFileSync } from 'node:fs'; initSync({ module: readFileSync('switchyard_bg.wasm') });",
     ] {
         fs::write(copy.join("check.mjs"), format!("{entry}\n{run}"))?;
-        let Some(said) = node(&copy, &["check.mjs"])? else { return Ok(()) };
-        ensure!(said.trim() == expected, "{said} instead of {expected}");
+        let Some(stdout) = node(&copy, &["check.mjs"])? else { return Ok(()) };
+        ensure!(stdout.trim() == expected, "{stdout} instead of {expected}");
     }
     Ok(())
 }
 
-/// A page of a project that installed the packed module, as Vite's dev server serves it.
+/// Installs the packed module into a new project and loads its page from Vite's dev server.
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_bundlers_dev_server_finds_the_packed_module() -> Result<()> {
@@ -328,7 +328,7 @@ async fn a_bundlers_dev_server_finds_the_packed_module() -> Result<()> {
         let title = page.until("the run", title).await?;
         let expected = fs::read_to_string(root()?.join("tests/golden/fingerprints.txt"))?;
         ensure!(expected.contains(&format!("leader-crash {title} ")), "{title}");
-        // Of the time before the server was there, and of its own reloading.
+        // Discard the console errors from before the server started and from its own reloads.
         page.complaints().await.map(drop)
     })
     .await
@@ -363,25 +363,25 @@ fn types_fit_the_example_and_everything_that_built_in_scenarios_show() -> Result
     Ok(())
 }
 
-/// What can be called, and how, changes only with a look at it: `BLESS=1` writes `tests/golden/module.d.ts` anew.
+/// Changes to the module's API must be reviewed. `BLESS=1` rewrites `tests/golden/module.d.ts`.
 #[test]
-fn what_can_be_called_is_as_it_was_judged() -> Result<()> {
+fn module_api_matches_the_golden_declarations() -> Result<()> {
     let declared = fs::read_to_string(folder()?.join("switchyard.d.ts"))?;
     let types = fs::read_to_string(root()?.join("web/module/types.d.ts"))?;
-    // wasm-bindgen indents them anew.
+    // Ignore indentation, which wasm-bindgen changes.
     let [lines, types] = [&declared, &types].map(|text| text.lines().map(str::trim).collect::<Vec<_>>());
-    let place = lines.windows(types.len()).position(|window| window == types);
-    let place = place.context("the types are not those of web/module/types.d.ts")?;
-    let kept = |number: &usize| !(place..place + types.len()).contains(number);
+    let types_start = lines.windows(types.len()).position(|window| window == types);
+    let types_start = types_start.context("the types are not those of web/module/types.d.ts")?;
+    let is_outside_types = |number: &usize| !(types_start..types_start + types.len()).contains(number);
     let calls: String =
-        declared.lines().enumerate().filter(|(number, _)| kept(number)).map(|(_, line)| format!("{line}\n")).collect();
+        declared.lines().enumerate().filter(|(number, _)| is_outside_types(number)).map(|(_, line)| format!("{line}\n")).collect();
     ensure!(!calls.contains(": any"), "something is of no type");
     let golden = root()?.join("tests/golden/module.d.ts");
     if std::env::var_os("BLESS").is_some() {
         fs::write(&golden, &calls)?;
     }
-    let kept = fs::read_to_string(&golden)?;
-    let differs = calls.lines().zip(kept.lines()).find(|(calls, kept)| calls != kept);
-    ensure!(calls == kept, "another declaration than in {}: {differs:?}", golden.display());
+    let expected = fs::read_to_string(&golden)?;
+    let differs = calls.lines().zip(expected.lines()).find(|(calls, expected)| calls != expected);
+    ensure!(calls == expected, "another declaration than in {}: {differs:?}", golden.display());
     Ok(())
 }

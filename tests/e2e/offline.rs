@@ -1,4 +1,4 @@
-//! The site without a network, after one visit; and a new version of it, which is offered and never forced.
+//! Tests that the site works offline after one visit, and that updates are offered but never forced.
 
 use std::{fs, path::PathBuf, time::Duration};
 
@@ -11,8 +11,8 @@ use xtask::{server::Server, site};
 use crate::harness::{Page, copy_under, root, visit_at};
 
 const BASE: &str = "switchyard/";
-/// How many files each kept version has, and whether what the tests read is among them.
-const KEPT: &str = "const done = arguments[0]; (async () => {
+/// Script that returns, for each cached version, its number of files and whether they include those that the tests read.
+/*>>READ_CACHES*/ const KEPT: &str = "const done = arguments[0]; (async () => {
   const counts = [];
   for (const name of (await caches.keys()).filter((name) => name.startsWith('switchyard '))) {
     const kept = (await (await caches.open(name)).keys()).map((one) => one.url);
@@ -24,19 +24,19 @@ const KEPT: &str = "const done = arguments[0]; (async () => {
 const REGISTERED: &str =
     "const done = arguments[0]; navigator.serviceWorker.getRegistration().then((found) => done(!!found));";
 
-/// The site on a host, under a path.
+/// A server that hosts a copy of the site under `BASE`.
 struct Host {
     server: Server,
     folder: PathBuf,
 }
 
 impl Host {
-    fn of_the_site(name: &str) -> Result<Self> {
+    /*>>new*/ fn of_the_site(name: &str) -> Result<Self> {
         let folder = copy_under(&site::dist(&root()?), &format!("offline-{name}"), BASE)?;
         Ok(Self { server: Server::hosting(&folder, 0)?, folder })
     }
 
-    /// The same on a host that redirects from the names of pages to shorter ones.
+    /// Creates a host that redirects page URLs to shorter ones.
     fn with_short_names(name: &str) -> Result<Self> {
         let folder = copy_under(&site::dist(&root()?), &format!("offline-{name}"), BASE)?;
         Ok(Self { server: Server::shortening(&folder, 0)?, folder })
@@ -46,7 +46,7 @@ impl Host {
         format!("{}{BASE}", self.server.address())
     }
 
-    /// Puts another file in the place of one, as a new version of the site does.
+    /// Replaces `from` with `to` in the file `name` and regenerates the service worker, as a new deployment would.
     fn change(&self, name: &str, from: &str, to: &str) -> Result<()> {
         let site = self.folder.join(BASE);
         let text = fs::read_to_string(site.join(name))?;
@@ -56,32 +56,32 @@ impl Host {
     }
 }
 
-/// What the browser has, version by version.
+/// Returns, for each cached version, its number of files and whether they include those that the tests read.
 async fn versions(page: &Page) -> Result<Vec<(usize, bool)>> {
     Ok(serde_json::from_value(page.client.execute_async(KEPT, Vec::new()).await?)?)
 }
 
-/// Asks for the whole site as installing it does, and waits until the browser has all of one version and nothing more comes.
-async fn kept(page: &Page) -> Result<usize> {
+/// Requests the whole site, as installing the app does, and waits until exactly one version is cached and has stopped growing. Returns the number of cached files.
+/*>>cache_whole_site*/ async fn kept(page: &Page) -> Result<usize> {
     let mut before = 0;
     page.until("the site in the browser", async || {
         page.ask::<()>("dispatchEvent(new Event('appinstalled'))", Vec::new()).await?;
         let counts = versions(page).await?;
         sleep(Duration::from_millis(700)).await;
-        let count = counts.last().filter(|(_, read)| *read && counts.len() == 1).map_or(0, |(count, _)| *count);
-        let same = count > 0 && std::mem::replace(&mut before, count) == count;
-        Ok(same.then_some(count))
+        let count = counts.last().filter(|(_, has_test_files)| *has_test_files && counts.len() == 1).map_or(0, |(count, _)| *count);
+        let is_stable = count > 0 && std::mem::replace(&mut before, count) == count;
+        Ok(is_stable.then_some(count))
     })
     .await
 }
 
-/// What the offer says, when there is one.
-pub async fn offered(page: &Page) -> Result<Option<String>> {
+/// Returns the text of the update prompt, if one is shown.
+/*>>update_prompt*/ pub async fn offered(page: &Page) -> Result<Option<String>> {
     let script = "return document.querySelector('.new-version:not([hidden])')?.shadowRoot.querySelector('span').textContent ?? null";
     page.ask(script, Vec::new()).await
 }
 
-pub async fn press(page: &Page, button: usize) -> Result<()> {
+/*>>press_prompt_button*/ pub async fn press(page: &Page, button: usize) -> Result<()> {
     let script = "document.querySelector('.new-version').shadowRoot.querySelectorAll('button')[arguments[0]].click()";
     page.client.execute(script, vec![json!(button)]).await?;
     Ok(())
@@ -95,20 +95,20 @@ async fn title(page: &Page) -> Result<String> {
 async fn what_was_visited_works_without_a_network_and_little_else_is_fetched() -> Result<()> {
     let host = Host::of_the_site("visited")?;
     visit_at("offline_visited", host.address(), async |page| {
-        // The rest of the site would come after a long timer.
+        // Disable the long timer after which the rest of the site would be cached.
         page.before_pages(
             "const set = setTimeout; setTimeout = (run, ms, ...rest) => ms >= 30_000 ? 0 : set(run, ms, ...rest)",
         )
         .await?;
-        let has = async |path: &str| {
+        let wait_until_cached = async |path: &str| {
             let script = "return caches.match(arguments[0]).then(Boolean)";
-            let is_kept = async || page.ask::<bool>(script, vec![json!(format!("{}{path}", page.address))]).await;
-            page.until(path, async || Ok(is_kept().await?.then_some(()))).await
+            let is_cached = async || page.ask::<bool>(script, vec![json!(format!("{}{path}", page.address))]).await;
+            page.until(path, async || Ok(is_cached().await?.then_some(()))).await
         };
         page.open("").await?;
-        has("play/index.html").await?;
+        wait_until_cached("play/index.html").await?;
         page.load("learn/en/queues.html").await?;
-        has("learn/en/queues.html").await?;
+        wait_until_cached("learn/en/queues.html").await?;
         let counts = versions(page).await?;
         ensure!(counts.len() == 1 && counts[0].0 < 50, "{counts:?} files are kept");
         drop(host);
@@ -124,7 +124,7 @@ async fn what_was_visited_works_without_a_network_and_little_else_is_fetched() -
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn an_idle_page_has_the_rest_of_its_language_kept() -> Result<()> {
+async fn idle_page_caches_the_rest_of_its_language() -> Result<()> {
     let host = Host::of_the_site("idle")?;
     visit_at("offline_idle", host.address(), async |page| {
         page.load("learn/en/queues.html").await?;
@@ -156,7 +156,7 @@ async fn after_one_visit_playground_and_lessons_work_without_a_network() -> Resu
         page.play(true).await?;
         let before = page.moment().await?.seconds();
         page.until("time to pass", async || Ok((page.moment().await?.seconds() > before + 0.5).then_some(()))).await?;
-        // Another language, and a panel.
+        // Another language and a panel also load offline.
         page.client.execute("localStorage.setItem('switchyard.lang', 'zh-CN')", Vec::new()).await?;
         page.open("").await?;
         page.click("tab-gantt").await?;
@@ -172,11 +172,11 @@ async fn after_one_visit_playground_and_lessons_work_without_a_network() -> Resu
         let state: Value = page.client.execute_async(figure, Vec::new()).await?;
         ensure!(state["playing"].is_boolean(), "a figure says {state}");
         page.client.goto(&format!("{}lab/", page.address)).await?;
-        let said: String = page.ask("return document.body.innerText", Vec::new()).await?;
-        ensure!(said.contains("not saved yet"), "a page that was never visited says {said:?}");
-        // That the host is not there is all there is to complain about.
-        let said = page.complaints().await?;
-        ensure!(said.iter().all(|line| line.contains("sw.js") || line.contains("ERR_CONNECTION_REFUSED")), "{said:?}");
+        let text: String = page.ask("return document.body.innerText", Vec::new()).await?;
+        ensure!(text.contains("not saved yet"), "a page that was never visited says {text:?}");
+        // The only console errors allowed are about the unreachable host.
+        let console_errors = page.complaints().await?;
+        ensure!(console_errors.iter().all(|line| line.contains("sw.js") || line.contains("ERR_CONNECTION_REFUSED")), "{console_errors:?}");
         Ok(())
     })
     .await
@@ -184,7 +184,7 @@ async fn after_one_visit_playground_and_lessons_work_without_a_network() -> Resu
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_host_that_redirects_is_kept_as_well() -> Result<()> {
+async fn site_is_cached_from_a_host_that_redirects() -> Result<()> {
     let host = Host::with_short_names("redirects")?;
     visit_at("offline_redirects", host.address(), async |page| {
         page.open("").await?;
@@ -197,8 +197,8 @@ async fn a_host_that_redirects_is_kept_as_well() -> Result<()> {
             page.client.goto(&format!("{}learn/en/{name}", page.address)).await?;
             ensure!(!title(page).await?.is_empty(), "there is no {name}");
         }
-        let said = page.complaints().await?;
-        ensure!(said.iter().all(|line| line.contains("sw.js") || line.contains("ERR_CONNECTION_REFUSED")), "{said:?}");
+        let console_errors = page.complaints().await?;
+        ensure!(console_errors.iter().all(|line| line.contains("sw.js") || line.contains("ERR_CONNECTION_REFUSED")), "{console_errors:?}");
         Ok(())
     })
     .await
@@ -216,36 +216,36 @@ async fn a_new_version_is_offered_and_comes_when_it_is_asked_for() -> Result<()>
         let old = title(page).await?;
         host.change("learn/en/queues.html", &format!("{old}</a></h1>"), "Another title</a></h1>")?;
 
-        // A plain reload shows the old one, whole, and offers the other.
+        // A plain reload shows only the old version, and offers the new one.
         page.client.refresh().await?;
         ensure!(title(page).await? == old, "the new page came unasked");
-        let words = page.until("the offer", async || offered(page).await).await?;
-        ensure!(words == "A new version is ready.", "{words}");
+        let prompt = page.until("the offer", async || offered(page).await).await?;
+        ensure!(prompt == "A new version is ready.", "{prompt}");
         press(page, 1).await?;
         ensure!(offered(page).await?.is_none(), "it was not wanted now");
         page.client.refresh().await?;
         ensure!(title(page).await? == old, "the new page came unasked");
 
-        // The playground offers it in its own language, and goes on where it was.
+        // The playground offers the update in its language, and resumes at the same point afterwards.
         page.client.execute("localStorage.setItem('switchyard.lang', 'zh-CN')", Vec::new()).await?;
-        // From page to page: a moment without any is when the new version comes by itself.
+        // Navigate directly, because the new version activates as soon as no page of the site is open.
         page.client.goto(&format!("{}play/", page.address)).await?;
         page.until("the program", async || Ok(page.text("time").await?.filter(|time| !time.is_empty()))).await?;
         page.play(false).await?;
         page.scrub(0.5).await?;
-        let moment = page.moment().await?;
+        let snapshot = page.moment().await?;
         let link = page.link().await?;
-        let words = page.until("the offer", async || offered(page).await).await?;
-        ensure!(words == "新版本已就绪。", "{words}");
+        let prompt = page.until("the offer", async || offered(page).await).await?;
+        ensure!(prompt == "新版本已就绪。", "{prompt}");
         page.client.execute("window.before = true", Vec::new()).await?;
         press(page, 0).await?;
         page.until("the page again", async || {
-            let again = page.ask::<bool>("return !window.before", Vec::new()).await?;
-            Ok(page.text("time").await?.filter(|time| again && !time.is_empty()))
+            let has_reloaded = page.ask::<bool>("return !window.before", Vec::new()).await?;
+            Ok(page.text("time").await?.filter(|time| has_reloaded && !time.is_empty()))
         })
         .await?;
-        ensure!(page.moment().await?.time == moment.time && page.link().await? == link, "it is another moment");
-        // One version: the old one is gone.
+        ensure!(page.moment().await?.time == snapshot.time && page.link().await? == link, "it is another moment");
+        // Wait until the old version's cache has been deleted.
         kept(page).await?;
         page.client.goto(&lesson).await?;
         ensure!(title(page).await? == "Another title", "the old page is still there");
@@ -257,24 +257,24 @@ async fn a_new_version_is_offered_and_comes_when_it_is_asked_for() -> Result<()>
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_site_that_is_not_whole_is_not_kept_and_the_next_visit_tries_again() -> Result<()> {
+async fn corrupt_site_is_not_cached_and_the_next_visit_retries() -> Result<()> {
     let host = Host::of_the_site("broken")?;
     visit_at("offline_broken", host.address(), async |page| {
         let file = host.folder.join(BASE).join("figure.js");
-        let whole = fs::read(&file)?;
-        // As in the middle of an upload, or behind a page that asks for a password.
+        let original = fs::read(&file)?;
+        // Imitate an unfinished upload or a login page.
         fs::write(&file, b"<p>Please log in")?;
         page.open("").await?;
-        let some = async || Ok(versions(page).await?.last().map(|(count, _)| *count).filter(|count| *count > 5));
-        page.until("some of the files", some).await?;
+        let is_partly_cached = async || Ok(versions(page).await?.last().map(|(count, _)| *count).filter(|count| *count > 5));
+        page.until("some of the files", is_partly_cached).await?;
         let registered = async || page.client.execute_async(REGISTERED, Vec::new()).await;
         page.until("the worker to give up", async || Ok((registered().await? == json!(false)).then_some(()))).await?;
         ensure!(!page.text("time").await?.unwrap_or_default().is_empty(), "the page works all the same");
-        fs::write(&file, whole)?;
+        fs::write(&file, original)?;
         page.open("").await?;
         kept(page).await?;
-        let said = page.complaints().await?;
-        ensure!(said.iter().all(|line| line.contains("integrity")), "{said:?}");
+        let console_errors = page.complaints().await?;
+        ensure!(console_errors.iter().all(|line| line.contains("integrity")), "{console_errors:?}");
         Ok(())
     })
     .await
@@ -290,10 +290,10 @@ async fn a_link_with_a_script_opens_without_a_network_once_a_script_has_run() ->
         page.says("rival-0-0", &["10.3 s"]).await?;
         page.click("share").await?;
         let link = page.client.current_url().await?;
-        let is_kept =
+        let is_cached =
             "const { name } = performance.getEntriesByType('resource').find((it) => it.name.endsWith('_script.wasm'));
             return caches.match(name).then(Boolean)";
-        page.until("the interpreter", async || Ok(page.ask::<bool>(is_kept, Vec::new()).await?.then_some(()))).await?;
+        page.until("the interpreter", async || Ok(page.ask::<bool>(is_cached, Vec::new()).await?.then_some(()))).await?;
         kept(page).await?;
         drop(host);
         page.chromium("Network.clearBrowserCache", json!({})).await?;

@@ -1,4 +1,4 @@
-//! Opening the site: what is there before the program, what is there after, and under any path.
+//! Tests of opening the site: the page before and after the wasm module loads, its security policy, and hosting under any path.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::Locator;
@@ -40,8 +40,8 @@ async fn the_policy_lets_no_inline_script_run() -> Result<()> {
 
         let ran = page.ask::<bool>(INJECT, Vec::new()).await?;
         ensure!(!ran, "a script written into the page ran");
-        let complaints = page.complaints().await?;
-        ensure!(complaints.len() == 1 && complaints[0].contains("Content Security Policy"), "{complaints:?}");
+        let console_errors = page.complaints().await?;
+        ensure!(console_errors.len() == 1 && console_errors[0].contains("Content Security Policy"), "{console_errors:?}");
         Ok(())
     })
     .await
@@ -57,9 +57,9 @@ async fn no_page_has_or_allows_an_inline_style_and_the_headers_are_sent() -> Res
             ensure!(policy.starts_with("default-src 'none'") && !policy.contains("'unsafe-"), "{path}: {policy}");
             ensure!(["base-uri 'none'", "form-action 'none'"].iter().all(|part| policy.contains(part)), "{policy}");
             ensure!(!page.ask::<bool>(STYLE, Vec::new()).await?, "{path}: a style written into the page holds");
-            let complaints = page.complaints().await?;
-            let refused = complaints.iter().filter(|said| said.contains("Content Security Policy")).count();
-            ensure!((refused, complaints.len()) == (2, 2), "{path}: {complaints:?}");
+            let console_errors = page.complaints().await?;
+            let refused = console_errors.iter().filter(|message| message.contains("Content Security Policy")).count();
+            ensure!((refused, console_errors.len()) == (2, 2), "{path}: {console_errors:?}");
         }
         let (headers, source): (String, String) = page.ask(SOURCE, Vec::new()).await?;
         for header in
@@ -77,7 +77,7 @@ async fn no_page_has_or_allows_an_inline_style_and_the_headers_are_sent() -> Res
     .await
 }
 
-/// Writes an element and an attribute that would hide a paragraph, and says whether one did.
+/// Script that tries to hide a paragraph with a `<style>` element and a `style` attribute, and returns whether either worked.
 const STYLE: &str = "
     const [sheet, victim] = [document.createElement('style'), document.createElement('p')];
     sheet.textContent = 'p { display: none }';
@@ -85,7 +85,7 @@ const STYLE: &str = "
     document.body.append(sheet, victim);
     return getComputedStyle(victim).display === 'none'";
 
-/// The page as it is sent.
+/// Script that returns the page's response headers and source.
 const SOURCE: &str = "
     const request = new XMLHttpRequest();
     request.open('GET', location.pathname, false);
@@ -109,17 +109,17 @@ async fn the_frame_is_painted_without_the_program() -> Result<()> {
         page.chromium("Network.enable", json!({})).await?;
         page.chromium("Network.setBlockedURLs", json!({ "urls": ["*.wasm*"] })).await?;
         page.client.goto(&format!("{}play/", page.address)).await?;
-        let told = page.until("a sentence", async || Ok(page.ask::<Option<String>>(TOLD, Vec::new()).await?)).await?;
-        ensure!(told.contains("Switchyard could not start"), "the page says {told:?}");
+        let error_text = page.until("a sentence", async || Ok(page.ask::<Option<String>>(TOLD, Vec::new()).await?)).await?;
+        ensure!(error_text.contains("Switchyard could not start"), "the page says {error_text:?}");
         let frame = page.until("paint", async || Ok(page.ask::<Option<Frame>>(FRAME, Vec::new()).await?)).await?;
         ensure!(frame.top.width > 1_000.0 && frame.top.y == 0.0, "{frame:?}");
         ensure!(frame.stage.height > 300.0 && frame.lead.height > 60.0, "{frame:?}");
         let bottom = frame.transport.y + frame.transport.height;
         ensure!(frame.transport.height > 40.0 && (bottom - 900.0).abs() < 1.0, "{frame:?}");
-        // It complains of the missing program, and of nothing else.
-        let complaints = page.complaints().await?;
-        let expected = |said: &&String| said.contains(".wasm") || said.contains("TypeError: Failed to fetch");
-        ensure!(complaints.iter().filter(|said| !expected(said)).count() == 0, "{complaints:?}");
+        // The only console errors allowed are about the missing wasm module.
+        let console_errors = page.complaints().await?;
+        let expected = |message: &&String| message.contains(".wasm") || message.contains("TypeError: Failed to fetch");
+        ensure!(console_errors.iter().filter(|message| !expected(message)).count() == 0, "{console_errors:?}");
 
         page.chromium("Network.setBlockedURLs", json!({ "urls": [] })).await?;
         page.open("").await?;
@@ -130,7 +130,7 @@ async fn the_frame_is_painted_without_the_program() -> Result<()> {
     .await
 }
 
-const TOLD: &str = "
+/*>>READ_ERROR*/ const TOLD: &str = "
     const box = document.getElementById('failed');
     return box && box.checkVisibility() ? box.textContent : null";
 
@@ -142,6 +142,7 @@ const FRAME: &str = "
     };
     return { top: place('.top'), stage: place('.stage'), lead: place('.lead'), transport: place('.transport') }";
 
+/// Bounding boxes of the top bar, the cluster view (`stage`), the headline (`lead`) and the playback controls (`transport`).
 #[derive(Debug, PartialEq, Deserialize)]
 struct Frame {
     top: Place,
@@ -151,14 +152,14 @@ struct Frame {
 }
 
 #[derive(Debug, PartialEq, Deserialize)]
-struct Place {
+/*>>Rect*/ struct Place {
     x: f64,
     y: f64,
     width: f64,
     height: f64,
 }
 
-/// Tasks finish, without any input.
+/// Waits until five more tasks have completed.
 pub async fn tasks_finish(page: &Page) -> Result<()> {
     let completed = async || page.moment().await?.count("completed");
     let before = completed().await?;

@@ -1,4 +1,4 @@
-//! The palette: every verb of the help sheet, and every place to go to, by a few letters.
+//! Tests of the command palette, which finds every command of the help dialog and every navigation target from a few letters.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
@@ -27,61 +27,61 @@ return [...document.querySelectorAll("[data-testid=entry]")].map((entry) => {
     marked: entry.ariaSelected === "true" && field.getAttribute("aria-activedescendant") === entry.id };
 });"#;
 
-const VERBS: &str =
+/*>>READ_COMMANDS*/ const VERBS: &str =
     r#"return [...document.querySelectorAll("[data-testid=help-sheet] dt")].map((one) => one.textContent);"#;
 
-async fn open(page: &Page, words: &str) -> Result<Vec<Entry>> {
+async fn open(page: &Page, query: &str) -> Result<Vec<Entry>> {
     page.press_with_control('k').await?;
     page.focused("palette-words").await?;
-    page.type_text(words).await?;
+    page.type_text(query).await?;
     let found = async || {
         let typed = page.find("palette-words").await?.prop("value").await?;
         let entries: Vec<Entry> = page.ask(ENTRIES, Vec::new()).await?;
-        Ok((typed.as_deref() == Some(words)).then_some(entries))
+        Ok((typed.as_deref() == Some(query)).then_some(entries))
     };
-    page.until(words, found).await
+    page.until(query, found).await
 }
 
-async fn closed(page: &Page) -> Result<()> {
+/*>>wait_until_closed*/ async fn closed(page: &Page) -> Result<()> {
     page.until("no palette", async || Ok(page.text("palette").await?.is_none().then_some(()))).await
 }
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn the_palette_has_every_verb_of_the_help_sheet_and_does_what_is_marked() -> Result<()> {
+async fn palette_lists_every_command_of_the_help_dialog_and_runs_the_selected_one() -> Result<()> {
     visit("the_palette_has_every_verb", async |page| {
         page.open_calm().await?;
         let first = leader(page, None).await?;
         page.type_text("?").await?;
         page.find("help-sheet").await?;
-        let verbs: Vec<String> = page.ask(VERBS, Vec::new()).await?;
-        ensure!(verbs.len() > 50, "{verbs:?}");
+        let commands: Vec<String> = page.ask(VERBS, Vec::new()).await?;
+        ensure!(commands.len() > 50, "{commands:?}");
         page.press(&[Key::Escape]).await?;
         page.until("no help", async || Ok(page.text("help-sheet").await?.is_none().then_some(()))).await?;
 
-        let all = open(page, "").await?;
-        for verb in verbs.iter().filter(|verb| *verb != "Command palette") {
-            ensure!(all.iter().any(|entry| entry.label == *verb), "{verb} is not in the palette");
+        let all_entries = open(page, "").await?;
+        for command in commands.iter().filter(|command| *command != "Command palette") {
+            ensure!(all_entries.iter().any(|entry| entry.label == *command), "{command} is not in the palette");
         }
         for kind in ["do", "panel", "look at", "Scenario"] {
-            ensure!(all.iter().any(|entry| entry.kind == kind), "nothing to {kind}");
+            ensure!(all_entries.iter().any(|entry| entry.kind == kind), "nothing to {kind}");
         }
-        let last_possible = all.iter().rposition(|entry| entry.reason.is_none()).context("something is possible")?;
-        let first_impossible = all.iter().position(|entry| entry.reason.is_some()).context("no node is selected")?;
+        let last_possible = all_entries.iter().rposition(|entry| entry.reason.is_none()).context("something is possible")?;
+        let first_impossible = all_entries.iter().position(|entry| entry.reason.is_some()).context("no node is selected")?;
         ensure!(last_possible < first_impossible, "what cannot be done stands last");
-        ensure!(all[first_impossible].reason.as_deref().is_some_and(|reason| !reason.is_empty()));
+        ensure!(all_entries[first_impossible].reason.as_deref().is_some_and(|reason| !reason.is_empty()));
 
         page.type_text("lead crash").await?;
         page.until("the verb", async || {
             let entries: Vec<Entry> = page.ask(ENTRIES, Vec::new()).await?;
-            Ok((entries.len() < all.len() && entries[0].marked && entries[0].label.contains("Crash")).then_some(()))
+            Ok((entries.len() < all_entries.len() && entries[0].marked && entries[0].label.contains("Crash")).then_some(()))
         })
         .await?;
         page.press(&[Key::Enter]).await?;
         closed(page).await?;
         page.until("the crash", async || {
-            let seats = seats(page).await?;
-            Ok(seats.iter().any(|seat| seat.name == first.name && seat.health == "crashed").then_some(()))
+            let nodes = seats(page).await?;
+            Ok(nodes.iter().any(|node| node.name == first.name && node.health == "crashed").then_some(()))
         })
         .await
     })
@@ -96,8 +96,8 @@ async fn the_palette_goes_to_nodes_tasks_panels_scenarios_and_themes() -> Result
         leader(page, None).await?;
         let task = page
             .until("a task that waits", async || {
-                let moment = page.moment().await?;
-                Ok(moment.workers.into_iter().find_map(|worker| worker.running.into_iter().next()))
+                let snapshot = page.moment().await?;
+                Ok(snapshot.workers.into_iter().find_map(|worker| worker.running.into_iter().next()))
             })
             .await?;
         page.type_text("k").await?;
@@ -107,7 +107,7 @@ async fn the_palette_goes_to_nodes_tasks_panels_scenarios_and_themes() -> Result
         page.says("inspector", &["w3"]).await?;
         ensure!(page.focused("subject").await?.name == "w3");
 
-        // Up from the first is the last, down again the first; Escape gives the focus back.
+        // Up wraps from the first entry to the last, and Down wraps back. Escape restores the focus.
         let found = open(page, "events").await?;
         ensure!(found[0].marked && found[0].kind == "panel", "{found:?}");
         page.press(&[Key::Up]).await?;
@@ -122,8 +122,8 @@ async fn the_palette_goes_to_nodes_tasks_panels_scenarios_and_themes() -> Result
         page.focused("tab-events").await?;
 
         let found = open(page, &task.to_lowercase()).await?;
-        if let Some(place) = found.iter().position(|entry| entry.label == task) {
-            for _ in 0..place {
+        if let Some(index) = found.iter().position(|entry| entry.label == task) {
+            for _ in 0..index {
                 page.press(&[Key::Down]).await?;
             }
             page.press(&[Key::Enter]).await?;
@@ -145,7 +145,7 @@ async fn the_palette_goes_to_nodes_tasks_panels_scenarios_and_themes() -> Result
         open(page, "convoy").await?;
         page.press(&[Key::Enter]).await?;
         page.says("inspector", &["onvoy"]).await?;
-        // The choice of the theme outlives the visit.
+        // The theme persists across visits.
         page.open("").await?;
         ensure!(page.ask::<String>(theme, Vec::new()).await? == "projector");
         Ok(())

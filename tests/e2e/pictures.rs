@@ -1,4 +1,4 @@
-//! The pictures of subjects on the page, in a lecture and in an embed, and the addresses of scenarios.
+//! Tests of the topic-specific visualisations (pictures) in the playground, in presentation mode and in an embed, and of scenario URLs. A picture's knob is a control that varies one setting.
 
 use crate::harness::{Page, visit};
 use crate::resilience::is_accessible;
@@ -8,8 +8,8 @@ use serde_json::json;
 use switchyard::{builtin, clock::Time, link, scenario::Scenario, subject::PictureKind};
 use switchyard_picture::{player::Player, subject::Picture, text::Lang};
 
-/// A scenario of each subject, and a moment in milliseconds at which its knob matters.
-const SHOWN: [(&str, u64); 10] = [
+/// One scenario per kind of picture, with a time in milliseconds at which its knob makes a difference.
+/*>>CASES*/ const SHOWN: [(&str, u64); 10] = [
     ("round-robin-quantum", 9_000),
     ("two-choices", 20_000),
     ("sessions-ketama", 30_000),
@@ -22,7 +22,7 @@ const SHOWN: [(&str, u64); 10] = [
     ("lying-disk", 6_400),
 ];
 
-/// What the picture of a scenario says to a screen reader at a moment, as the library computes it.
+/// Returns the screen-reader description of the scenario's picture at time `at`, computed natively.
 fn description(scenario: Scenario, at: Time) -> Result<String> {
     let picture = Picture::of(&scenario).context("it has a picture")?;
     let mut player = Player::new(scenario).map_err(anyhow::Error::msg)?;
@@ -30,7 +30,7 @@ fn description(scenario: Scenario, at: Time) -> Result<String> {
     Ok((picture.describe)(&player.frame(), Lang::En).join(" "))
 }
 
-async fn shows(page: &Page, subject: &str) -> Result<()> {
+/*>>wait_for_picture*/ async fn shows(page: &Page, subject: &str) -> Result<()> {
     let drawn = "return document.querySelectorAll(`.picture[data-subject=${arguments[0]}] svg *`).length > 15";
     page.until(subject, async || Ok(page.ask::<bool>(drawn, vec![json!(subject)]).await?.then_some(()))).await
 }
@@ -49,14 +49,14 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
             shows(page, PictureKind::of(&scenario).key()).await?;
             let before = description(scenario.clone(), at)?;
             page.says("description", &[&before]).await?;
-            let knob = Picture::of(&scenario).and_then(|it| (it.knob)(&scenario, Lang::En)).context("it has a knob")?;
+            let knob = Picture::of(&scenario).and_then(|picture| (picture.knob)(&scenario, Lang::En)).context("it has a knob")?;
             let mut ends = Vec::new();
             for (index, press) in [(0, Key::Home), (knob.choices.len() - 1, Key::End)] {
                 ends.push((index, press, description(knob.choices[index].apply_to(&scenario)?, at)?));
             }
             let (index, press, after) = ends
                 .into_iter()
-                .find(|end| end.2 != before)
+                .find(|(_, _, text)| *text != before)
                 .with_context(|| format!("the knob of {key} does nothing"))?;
             if knob.is_numeric {
                 page.find("knob").await?.send_keys(&press).await?;
@@ -80,7 +80,7 @@ async fn a_knob_keeps_the_focus_from_its_first_value_to_its_last() -> Result<()>
         for key in ["feedback", "metastable"] {
             page.open(&format!("#{key}")).await?;
             let scenario = builtin::scenario(key).context("it is built in")?;
-            let knob = Picture::of(&scenario).and_then(|it| (it.knob)(&scenario, Lang::En)).context("it has a knob")?;
+            let knob = Picture::of(&scenario).and_then(|picture| (picture.knob)(&scenario, Lang::En)).context("it has a knob")?;
             page.says("knob-value", &[&knob.choices[knob.chosen].label]).await?;
             let focus = "document.querySelector('.knob :is([type=range], :checked)').focus(); return true";
             page.ask::<bool>(focus, Vec::new()).await?;
@@ -113,7 +113,7 @@ async fn the_result_is_one_click_away_and_the_run_can_be_replayed() -> Result<()
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_picture_is_touched_presented_and_one_click_from_the_cluster() -> Result<()> {
+async fn picture_can_be_inspected_presented_embedded_and_switched_to_the_cluster_view() -> Result<()> {
     visit("a_picture_is_touched", async |page| {
         page.as_a_newcomer().await?;
         page.open_at("two-choices", Time(20_000_000)).await?;
@@ -149,7 +149,7 @@ async fn a_picture_is_touched_presented_and_one_click_from_the_cluster() -> Resu
 async fn the_address_of_a_scenario_survives_a_reload_and_the_back_button() -> Result<()> {
     visit("the_address_of_a_scenario", async |page| {
         page.as_a_newcomer().await?;
-        // Time stands still, so no run pauses and writes its link.
+        // Freeze the clock, so that no run pauses and writes its link to the URL.
         page.virtual_clock(50).await?;
         page.open("#shard-join").await?;
         shows(page, "ring").await?;

@@ -1,4 +1,4 @@
-//! The site as one place: its header, its search, its gallery, and files that go to the program that reads them.
+//! Tests of site-wide navigation: the header, the search, the gallery, and handing a file over to the page that can read it.
 
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;
@@ -12,19 +12,19 @@ use crate::harness::{Page, few, visit, visit_under};
 const PAGES: [&str; 7] =
     ["play/", "", "lab/", "manual/en/fields.html", "scenarios/en/", "embed/guide/en/", "learn/en/log.html"];
 
-/// Waits until a script gives a text that contains `wanted`.
-async fn gives(page: &Page, script: &str, wanted: &str) -> Result<()> {
+/// Waits until `script` returns a string that contains `expected`.
+/*>>wait_for_result*/ async fn gives(page: &Page, script: &str, expected: &str) -> Result<()> {
     let mut last = String::new();
-    let found = page.until(wanted, async || {
-        // A page that is being left answers nothing.
+    let found = page.until(expected, async || {
+        // Ignore errors, because scripts fail while the browser navigates.
         last = page.ask::<Option<String>>(script, Vec::new()).await.ok().flatten().unwrap_or_default();
-        Ok(last.contains(wanted).then_some(()))
+        Ok(last.contains(expected).then_some(()))
     });
     found.await.map_err(|error| error.context(format!("{script} gave {last:?}")))
 }
 
-/// Searches by the header's button, and waits until the first result leads to `first`. The dialog stays open.
-pub async fn search(page: &Page, words: &str, first: &str) -> Result<()> {
+/// Searches for `query` from the header, and waits until the first result links to `first`. The dialog stays open.
+pub async fn search(page: &Page, query: &str, first: &str) -> Result<()> {
     if !page.ask::<bool>("return !!document.querySelector('.search')", Vec::new()).await? {
         gives(page, "return String('searchable' in document.documentElement.dataset)", "true").await?;
         page.click("search").await?;
@@ -32,7 +32,7 @@ pub async fn search(page: &Page, words: &str, first: &str) -> Result<()> {
     }
     let typed = "const field = document.querySelector('.search input'); field.value = arguments[0];
         document.querySelector('.search ol').replaceChildren(); field.dispatchEvent(new Event('input'))";
-    page.client.execute(typed, vec![json!(words)]).await?;
+    page.client.execute(typed, vec![json!(query)]).await?;
     gives(page, "return document.querySelector('.search a')?.href", first).await
 }
 
@@ -44,7 +44,7 @@ async fn the_search_finds_the_right_page_first() -> Result<()> {
         page.client.find(fantoccini::Locator::Id("filter")).await?.send_keys("ketama ring").await?;
         let shown = "return `(${[...document.querySelectorAll('.cards h3 a')].filter((it) => it.checkVisibility()).map((it) => it.hash)})`";
         gives(page, shown, "(#sessions-ketama)").await?;
-        for (words, first) in [
+        for (query, first) in [
             ("raft", "reference/en/consensus-raft.html"),
             ("paxos", "reference/en/consensus-paxos.html"),
             ("zab", "reference/en/consensus-zab.html"),
@@ -57,7 +57,7 @@ async fn the_search_finds_the_right_page_first() -> Result<()> {
             ("kubcetl", "play/#cluster"),
             ("kubectl", "play/#cluster"),
         ] {
-            search(page, words, first).await?;
+            search(page, query, first).await?;
         }
         page.press(&[Key::Enter]).await?;
         gives(page, "return document.querySelector('.kube-head')?.id", "cluster").await?;
@@ -82,8 +82,8 @@ async fn the_gallery_leads_to_a_scenario_and_that_to_its_lesson() -> Result<()> 
                 Vec::new(),
             )
             .await?;
-        let all = switchyard::builtin::SCENARIOS.len() + switchyard::lab::builtins().count();
-        ensure!(cards == all, "{cards} of {all} have a card");
+        let scenario_count = switchyard::builtin::SCENARIOS.len() + switchyard::lab::builtins().count();
+        ensure!(cards == scenario_count, "{cards} of {scenario_count} have a card");
         gives(page, "return String(document.querySelector('.cards img').naturalWidth > 0)", "true").await?;
         page.client.execute("document.querySelector('[href$=convoy-fcfs]').click()", Vec::new()).await?;
         gives(page, "return document.querySelector('.lead switchyard-related a')?.href", "learn/en/shortest.html").await

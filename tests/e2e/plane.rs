@@ -6,19 +6,19 @@ use fantoccini::key::Key;
 use serde_json::json;
 use switchyard::clock::Time;
 
-/// How many elements with this test id there are.
+/// Returns the number of elements with the test ID `id`.
 async fn count(page: &Page, id: &str) -> Result<usize> {
     page.ask("return document.querySelectorAll(`[data-testid=\"${arguments[0]}\"]`).length", vec![json!(id)]).await
 }
 
-/// An attribute of a control node's glyph.
-async fn glyph(page: &Page, name: &str, what: &str) -> Result<Option<String>> {
+/// Returns a `data-` attribute of the control node `name`.
+/*>>node_attribute*/ async fn glyph(page: &Page, name: &str, attribute: &str) -> Result<Option<String>> {
     let script =
         "return document.querySelector(`[data-testid=\"control-${arguments[0]}\"]`)?.dataset[arguments[1]] ?? null";
-    page.ask(script, vec![json!(name), json!(what)]).await
+    page.ask(script, vec![json!(name), json!(attribute)]).await
 }
 
-/// The name of a follower, once there is a leader.
+/// Waits until there is a leader, and returns the name of a live follower.
 async fn follower(page: &Page) -> Result<String> {
     let script = r#"
 const seats = [...document.querySelectorAll("[data-testid=ring] .seat")];
@@ -30,25 +30,24 @@ return one?.dataset.testid.replace("control-", "") ?? null;"#;
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_disk_that_lies_breaks_a_promise_and_the_page_stops_and_says_why() -> Result<()> {
+async fn lying_disk_violates_safety_and_the_page_pauses_with_an_explanation() -> Result<()> {
     visit("a_disk_that_lies", async |page| {
         page.open_at("lying-disk", Time(6_000_000)).await?;
         page.play(true).await?;
-        let said =
+        let message =
             page.says("breach", &["is elected in term 2 without entry", "The disk of n2 had lost 64 writes"]).await?;
         ensure!(!page.moment().await?.playing, "time goes on though a promise is broken");
-        let broken: Vec<String> = page
+        let violations: Vec<String> = page
             .ask("return [...document.querySelectorAll('.promises .broken')].map((one) => one.textContent)", Vec::new())
             .await?;
-        ensure!(broken.len() == 1 && broken[0].contains("leader completeness"), "{broken:?}");
+        ensure!(violations.len() == 1 && violations[0].contains("leader completeness"), "{violations:?}");
         let link = "document.querySelector('[data-testid=breach] button').click()";
         page.ask::<Option<bool>>(link, Vec::new()).await?;
-        let name = said.split(' ').next().context("it begins with a name")?.to_owned();
+        let name = message.split(' ').next().context("it begins with a name")?.to_owned();
         page.says("inspector", &[&name, "currentTerm"]).await?;
         page.event("safety violated: leader completeness").await?;
 
-        // By hand: the disk of a follower lies, and is honest again. A run that is over takes no orders, and this one has three
-        // seconds: so time stands still.
+        // Manually make a follower's disk report false durability, then repair it. Stay paused, because this run lasts only three seconds and a finished run accepts no input.
         page.open_at("first-election", Time(1_000_000)).await?;
         let name = follower(page).await?;
         page.click(&format!("control-{name}")).await?;
@@ -62,15 +61,15 @@ async fn a_disk_that_lies_breaks_a_promise_and_the_page_stops_and_says_why() -> 
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn control_nodes_are_slowed_read_from_left_out_and_let_in() -> Result<()> {
+async fn control_nodes_can_be_slowed_read_from_removed_and_added() -> Result<()> {
     visit("control_nodes_are_let_in_and_out", async |page| {
         page.open_calm().await?;
         let name = follower(page).await?;
         page.click(&format!("control-{name}")).await?;
-        for (verb, health) in [("slow", "slow"), ("full-speed", "up")] {
-            page.click(verb).await?;
-            let look = async || Ok((glyph(page, &name, "health").await?.as_deref() == Some(health)).then_some(()));
-            page.until(&format!("{name} to be {health}"), look).await?;
+        for (action, health) in [("slow", "slow"), ("full-speed", "up")] {
+            page.click(action).await?;
+            let poll = async || Ok((glyph(page, &name, "health").await?.as_deref() == Some(health)).then_some(()));
+            page.until(&format!("{name} to be {health}"), poll).await?;
         }
         page.click("read-stale").await?;
         page.event(&format!("{name} answers a read at index")).await?;
@@ -93,28 +92,28 @@ async fn control_nodes_are_slowed_read_from_left_out_and_let_in() -> Result<()> 
     .await
 }
 
-/// Clicks on this verb of the first listed message of this kind, and says what the line was. While there is none, it steps.
-async fn meddle(page: &Page, kind: &str, verb: &str) -> Result<String> {
+/// Steps until a message of `kind` is in flight, clicks its `action` button, and returns the message's description.
+/*>>act_on_message*/ async fn meddle(page: &Page, kind: &str, action: &str) -> Result<String> {
     let script = r#"
 const lines = [...document.querySelectorAll("[data-testid=messages] li")];
 const line = lines.find((one) => one.querySelector("span").textContent.startsWith(arguments[0]));
 if (!line) return null;
 [...line.querySelectorAll("button")].find((one) => one.textContent === arguments[1]).click();
 return line.querySelector("span").textContent;"#;
-    let what = format!("a {kind} on its way");
-    let look = async || -> Result<Option<String>> {
-        let found: Option<String> = page.ask(script, vec![json!(kind), json!(verb)]).await?;
+    let description = format!("a {kind} on its way");
+    let poll = async || -> Result<Option<String>> {
+        let found: Option<String> = page.ask(script, vec![json!(kind), json!(action)]).await?;
         if found.is_none() {
             page.click("step").await?;
         }
         Ok(found)
     };
-    page.until(&what, look).await
+    page.until(&description, poll).await
 }
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn messages_of_every_kind_are_dropped_and_held_while_time_stands_still() -> Result<()> {
+async fn messages_can_be_dropped_and_held_while_paused() -> Result<()> {
     visit("messages_of_every_kind", async |page| {
         page.open_at("stale-leader", Time::ZERO).await?;
         page.scrub(0.1).await?;
@@ -132,7 +131,7 @@ async fn messages_of_every_kind_are_dropped_and_held_while_time_stands_still() -
 }
 
 #[tokio::test]
-async fn a_partition_is_a_rift_across_the_ring_until_it_is_mended() -> Result<()> {
+async fn partition_is_drawn_across_the_ring_until_it_heals() -> Result<()> {
     visit("a_partition_is_a_rift", async |page| {
         page.open_at("partition", Time::ZERO).await?;
         page.scrub(0.3).await?;

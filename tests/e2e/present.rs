@@ -1,12 +1,12 @@
-//! A run before a class: the stage fills the screen, and a remote's keys lead from question to answer.
+//! Tests of presentation mode: the cluster view fills the screen, and a presentation remote's keys move from question to answer.
 
 use crate::harness::{Page, visit};
 use crate::leader::{leader, seats};
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;
 
-/// What is too small to be read from the last row, out of the window, or under a node.
-const UNREAD: &str = "
+/// Script that lists the elements that are too small for a lecture hall, outside the window, or covered by a node.
+/*>>FIND_UNREADABLE*/ const UNREAD: &str = "
 const unit = Math.min(innerWidth / 100, innerHeight * 16 / 900);
 const bad = [];
 const box = (element) => element.getBoundingClientRect();
@@ -25,26 +25,25 @@ const ring = document.querySelector('.ring');
 if (ring && box(ring).width < 30 * unit) bad.push(`the ring is ${box(ring).width} px wide`);
 return bad;";
 
-async fn presents(page: &Page, wanted: bool) -> Result<()> {
+/*>>wait_for_presentation_mode*/ async fn presents(page: &Page, expected: bool) -> Result<()> {
     let script = "return document.documentElement.hasAttribute('data-present')";
-    page.until("the presenting mode", async || Ok((page.ask::<bool>(script, vec![]).await? == wanted).then_some(())))
+    page.until("the presenting mode", async || Ok((page.ask::<bool>(script, vec![]).await? == expected).then_some(())))
         .await
 }
 
 async fn readable(page: &Page) -> Result<()> {
     for (width, height) in [(1280, 720), (1920, 1080), (1024, 768)] {
         page.size(width, height).await?;
-        let rests = async || Ok(Some(page.ask::<Vec<String>>(UNREAD, vec![]).await?).filter(Vec::is_empty));
-        if page.until("everything to be read", rests).await.is_err() {
-            let bad: Vec<String> = page.ask(UNREAD, vec![]).await?;
-            ensure!(bad.is_empty(), "{width} px: {bad:?}");
+        let is_readable = async || Ok(Some(page.ask::<Vec<String>>(UNREAD, vec![]).await?).filter(Vec::is_empty));
+        if page.until("everything to be read", is_readable).await.is_err() {
+            let problems: Vec<String> = page.ask(UNREAD, vec![]).await?;
+            ensure!(problems.is_empty(), "{width} px: {problems:?}");
         }
     }
     Ok(())
 }
 
-/// Goes to the next cue, and returns what is said there. The second press leaves the way there out; both are made in one
-/// task of the page, since a second press that came after the arrival would go on to another cue.
+/// Advances to the next cue and returns its caption. The second click skips the playback up to the cue. Both clicks happen in one JavaScript task, because a second click after arrival would advance to another cue.
 async fn next_cue(page: &Page) -> Result<String> {
     let twice = "for (const _ of [1, 2]) document.querySelector('[data-testid=cue-on]').click()";
     page.client.execute(twice, vec![]).await?;
@@ -65,7 +64,7 @@ async fn a_remote_leads_from_the_question_to_the_answer() -> Result<()> {
         readable(page).await?;
         page.until("the question", async || Ok(next_cue(page).await?.contains("Who leads next?").then_some(())))
             .await?;
-        ensure!(seats(page).await?.iter().any(|seat| seat.name == first.name && seat.health == "crashed"));
+        ensure!(seats(page).await?.iter().any(|node| node.name == first.name && node.health == "crashed"));
         readable(page).await?;
         page.press(&[Key::PageDown]).await?;
         let second = leader(page, Some(&first)).await?;
@@ -76,13 +75,13 @@ async fn a_remote_leads_from_the_question_to_the_answer() -> Result<()> {
         page.press(&[Key::PageUp]).await?;
         page.says("said", &["Who leads next?"]).await?;
 
-        // What is broken by hand asks the same.
+        // Crashing the leader manually poses the same question.
         next_cue(page).await?;
         page.says("said", &["leads."]).await?;
         page.type_text("x").await?;
         page.says("said", &["Who leads next?"]).await?;
 
-        // The link opens in this mode; the browser has the room's theme only as long.
+        // The link reopens in presentation mode. The projector theme applies only while that mode is on.
         let link = page.until("the address", async || {
             let address = page.client.current_url().await?;
             let link = switchyard::link::decode(address.as_str());

@@ -1,11 +1,11 @@
-//! Protocols side by side, their chooser, and rules that are broken on purpose.
+//! Tests of the side-by-side comparison of consensus protocols, the protocol selector, and deliberately broken protocol rules.
 
 use anyhow::{Context, Result, ensure};
 use switchyard::{builtin, clock::Time, link};
 
 use crate::harness::{Page, visit};
 
-/// The numbers in a row of the table.
+/// Returns the numbers in the row `label` of the comparison table.
 async fn row(page: &Page, label: &str) -> Result<Vec<f64>> {
     let script = "const row = [...document.querySelectorAll('.protocols tr')].find(row => row.cells[0].textContent == arguments[0]);
         return [...row.querySelectorAll('td span')].map(cell => parseFloat(cell.textContent))";
@@ -44,7 +44,7 @@ async fn one_click_crashes_three_leaders_and_the_protocols_recover_differently()
         ensure!(messages[2] > messages[0] + 3.0 && outage[2] > outage[0].max(outage[1]), "{messages:?} {outage:?}");
         ensure!(row(page, "Acknowledged writes lost").await? == [0.0; 3]);
 
-        // The address holds all lanes, and the crash.
+        // The URL records all compared protocols and the crash.
         page.until("the crash in the address", async || Ok((page.link().await?.at > Time(800_000)).then_some(())))
             .await?;
         page.client.refresh().await?;
@@ -119,10 +119,10 @@ async fn an_embedded_comparison_has_all_its_lanes() -> Result<()> {
         page.open("").await?;
         let address = page.client.current_url().await?.join("../embed/?scenario=protocols-order&at=900ms")?;
         page.client.goto(address.as_str()).await?;
-        let letters =
+        let read_logs =
             "return [...document.querySelectorAll('.log-end')].map(log => log.textContent.replace(/[^A-Z]/g, ''))";
         page.until("three logs", async || {
-            Ok((page.ask::<Vec<String>>(letters, Vec::new()).await? == ["CBD", "CD", "CD"]).then_some(()))
+            Ok((page.ask::<Vec<String>>(read_logs, Vec::new()).await? == ["CBD", "CD", "CD"]).then_some(()))
         })
         .await
     })

@@ -1,4 +1,4 @@
-//! The race: lanes on one clock, and a sweep in the background.
+//! Tests of the race view, which runs several settings (lanes) on one clock, and of its background load sweep.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
@@ -30,14 +30,14 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
         })
         .await?;
 
-        // The same moment for all lanes, backwards too: at 4 s the third lane turns to a short task.
+        // All lanes show the same time, also after rewinding. At 4 s the third lane switches to a short task.
         page.ask::<()>("document.querySelector('[data-testid=parted-2] button').click()", Vec::new()).await?;
         page.until("the first difference", async || Ok((page.moment().await?.time == "0:04.000").then_some(())))
             .await?;
         page.says("lane-1-completed", &["1"]).await?;
         page.says("lane-0-completed", &["0"]).await?;
 
-        // Other policies, one lane more, one less.
+        // Change a policy, add a lane, and remove it again.
         page.choose("lane-1-queue-policy", "fcfs").await?;
         page.says("parted-1", &["No difference from A"]).await?;
         page.click("add-lane").await?;
@@ -46,7 +46,7 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
         page.until("three lanes", async || Ok(page.text("lane-3").await?.is_none().then_some(()))).await?;
         still(page).await?;
 
-        // It is shared with its lanes.
+        // A shared link includes the lanes.
         let address = page.until("a link with lanes", async || {
             let address = page.client.current_url().await?;
             Ok(link::decode(address.as_str()).ok().filter(|link| link.lanes.len() == 3).map(|_| address))
@@ -58,7 +58,7 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
         ensure!(other.moment().await?.time == page.moment().await?.time);
         ensure!(other.complaints().await?.is_empty());
 
-        // The stage is back, alive.
+        // Closing the race brings back a working cluster view.
         page.type_text("\u{e00c}").await?;
         page.find("worker-cpu").await?;
         ensure!(page.text("race-view").await?.is_none());
@@ -70,7 +70,7 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn what_a_prediction_cost_is_a_race_against_the_truth() -> Result<()> {
+async fn race_compares_predicted_with_true_task_lengths() -> Result<()> {
     visit("what_a_prediction_cost", async |page| {
         let scenario = builtin::scenario("wrong-estimates").context("wrong estimates are built in")?;
         page.open(&format!("#{}", link::encode(&scenario, &[], Time(30_000_000), None))).await?;
@@ -83,8 +83,8 @@ async fn what_a_prediction_cost_is_a_race_against_the_truth() -> Result<()> {
     .await
 }
 
-/// A paused race writes nothing.
-async fn still(page: &Page) -> Result<()> {
+/// Checks that the paused race does not modify the DOM for one second.
+/*>>expect_no_dom_writes*/ async fn still(page: &Page) -> Result<()> {
     let script = "
         const [done] = arguments;
         let writes = 0;
@@ -96,7 +96,7 @@ async fn still(page: &Page) -> Result<()> {
     Ok(())
 }
 
-/// A single server with few tasks.
+/// Returns a scenario with a single server and few tasks.
 fn small() -> Result<Scenario> {
     let single = builtin::scenario("single-queue").context("M/M/1 is built in")?;
     Ok(single.with(&[("workload.0.limit", "400"), ("expect", "{}")])?)
@@ -133,9 +133,9 @@ async fn a_sweep_in_the_background_gives_the_same_curves_as_natively() -> Result
             ensure!(row[0] == point.rho.to_string(), "{row:?} is not at {}", point.rho);
             let columns = [(Measure::Mean, 0), (Measure::Mean, 1), (Measure::P99, 0), (Measure::P99, 1)];
             for (cell, (measure, lane)) in row[1..].iter().zip(columns) {
-                let known = point.lanes[lane].estimate(measure).context("tasks were done")?.mean;
+                let expected = point.lanes[lane].estimate(measure).context("tasks were done")?.mean;
                 let seconds = read_seconds(cell).with_context(|| format!("{cell:?} is a time"))?;
-                ensure!((seconds / known - 1.0).abs() < 0.006, "{cell:?} at {} is {known} natively", point.rho);
+                ensure!((seconds / expected - 1.0).abs() < 0.006, "{cell:?} at {} is {expected} natively", point.rho);
             }
         }
         Ok(())
@@ -143,12 +143,12 @@ async fn a_sweep_in_the_background_gives_the_same_curves_as_natively() -> Result
     .await
 }
 
-/// The rows of the table of numbers.
+/// Script that returns the rows of the results table.
 const NUMBERS: &str = r#"
 return [...document.querySelectorAll(".numbers-table tbody tr")].map((row) =>
   [...row.cells].map((cell) => cell.firstChild.textContent.trim()));"#;
 
-/// `1.24 s`, `831 ms` or `1 min 2 s` in seconds.
+/// Parses a duration such as `1.24 s`, `831 ms` or `1 min 2 s` into seconds.
 fn read_seconds(text: &str) -> Option<f64> {
     let words: Vec<_> = text.split(' ').collect();
     match words[..] {
@@ -168,23 +168,23 @@ async fn a_long_sweep_shows_how_far_it_is_and_can_be_cancelled() -> Result<()> {
         page.click("race-sweep").await?;
         page.fill("sweep-seeds", "900").await?;
         page.click("sweep-start").await?;
-        let share = async || -> Result<Option<f64>> {
+        let progress = async || -> Result<Option<f64>> {
             let script = "return document.querySelector('[data-testid=sweep-progress]')?.value ?? null";
             page.ask(script, Vec::new()).await
         };
-        page.until("progress", async || Ok(share().await?.filter(|share| *share > 0.0))).await?;
+        page.until("progress", async || Ok(progress().await?.filter(|progress| *progress > 0.0))).await?;
         // The run goes on meanwhile.
         let before = page.moment().await?.seconds();
         page.until("time to pass", async || Ok((page.moment().await?.seconds() > before + 0.5).then_some(()))).await?;
         page.click("sweep-cancel").await?;
         page.find("sweep-start").await?;
-        ensure!(share().await?.is_none(), "nothing is swept any more");
+        ensure!(progress().await?.is_none(), "nothing is swept any more");
 
-        // Where nothing has a rate, it says so.
+        // A workload without an arrival rate cannot be swept, and the page explains why.
         page.choose("scenario", "convoy-fcfs").await?;
         page.click("race-sweep").await?;
         page.says("sweep-problem", &["workload.0", "written out"]).await?;
-        // And where there is nothing to race with, so does the button.
+        // The page also explains when a scenario has nothing to race.
         page.type_text("\u{e00c}").await?;
         page.choose("scenario", "first-election").await?;
         page.ask::<()>("document.activeElement.blur()", Vec::new()).await?;
@@ -197,7 +197,7 @@ async fn a_long_sweep_shows_how_far_it_is_and_can_be_cancelled() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_worker_that_cannot_be_loaded_is_told() -> Result<()> {
+async fn sweep_reports_a_web_worker_that_fails_to_load() -> Result<()> {
     visit("a_worker_that_cannot_be_loaded", async |page| {
         page.open("").await?;
         let script = "document.querySelector('meta[name=switchyard-worker]').content = './missing.js'";
@@ -207,7 +207,7 @@ async fn a_worker_that_cannot_be_loaded_is_told() -> Result<()> {
         page.click("sweep-start").await?;
         page.says("sweep-failed", &["The sweep failed"]).await?;
         page.find("sweep-start").await?;
-        // The browser says so too, which here is no fault.
+        // The browser's console error about the missing worker is expected.
         page.complaints().await.map(drop)
     })
     .await

@@ -10,7 +10,7 @@ use crate::{
     leader::leader,
 };
 
-/// Twice as large in a window of 1440 by 900, and the narrowest that has to do.
+/// Viewport sizes: a 1440 by 900 window at 200 % zoom, and the narrowest supported phone.
 const SIZES: [(u32, u32); 2] = [(720, 450), (320, 640)];
 
 #[tokio::test]
@@ -27,7 +27,7 @@ async fn at_twice_the_size_and_at_320_pixels_nothing_is_cut_off() -> Result<()> 
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn what_a_finger_presses_is_44_pixels_wide_and_high() -> Result<()> {
+async fn touch_targets_are_at_least_44_pixels_square() -> Result<()> {
     visit("what_a_finger_presses", async |page| {
         let touch = json!({ "enabled": true, "maxTouchPoints": 5 });
         page.chromium("Emulation.setTouchEmulationEnabled", touch).await?;
@@ -45,46 +45,45 @@ async fn what_a_finger_presses_is_44_pixels_wide_and_high() -> Result<()> {
     .await
 }
 
-async fn every_part(page: &Page, (width, height): (u32, u32), name: &str, script: &str) -> Result<()> {
+/*>>check_at_size*/ async fn every_part(page: &Page, (width, height): (u32, u32), name: &str, script: &str) -> Result<()> {
     page.size(width, height).await?;
     page.open("").await?;
     look_at_every_part(page, &format!("{name}-{width}"), script).await
 }
 
-/// Runs a script on every part of the page; it returns what is wrong.
-async fn look_at_every_part(page: &Page, name: &str, script: &str) -> Result<()> {
+/// Opens each part of the page, runs `script`, and fails if it returns any problems.
+/*>>check_every_part*/ async fn look_at_every_part(page: &Page, name: &str, script: &str) -> Result<()> {
     leader(page, None).await?;
     page.play(false).await?;
-    let look = async |what: &str| -> Result<()> {
-        picture(page, &format!("{name}-{what}")).await?;
+    let check = async |part: &str| -> Result<()> {
+        picture(page, &format!("{name}-{part}")).await?;
         let problems: Vec<String> = page.ask(script, Vec::new()).await?;
-        ensure!(problems.is_empty(), "{name}, {what}:\n{}", problems.join("\n"));
+        ensure!(problems.is_empty(), "{name}, {part}:\n{}", problems.join("\n"));
         Ok(())
     };
-    // Where there is room for one part only, tabs lead to each.
+    // A narrow layout shows one part at a time, selected by tabs.
     let panes = "return getComputedStyle(document.querySelector('[data-testid=tab-stage]')).display !== 'none'";
     if page.ask(panes, Vec::new()).await? {
         page.click("tab-stage").await?;
     }
-    look("stage").await?;
+    check("stage").await?;
     for subject in ["control-n1", "worker-w1"] {
         page.click(subject).await?;
-        look(subject).await?;
+        check(subject).await?;
         page.press(&[Key::Escape]).await?;
     }
     for tab in ["events", "gantt", "metrics", "queues", "log"] {
         page.click(&format!("tab-{tab}")).await?;
-        look(tab).await?;
+        check(tab).await?;
     }
     page.press_with_control('k').await?;
     page.focused("palette-words").await?;
-    look("palette").await?;
+    check("palette").await?;
     page.press(&[Key::Escape]).await?;
     page.until("no palette", async || Ok(page.text("palette").await?.is_none().then_some(()))).await
 }
 
-/// Nothing is wider than the window or cut by its edge, and no word of a button is cut off. Strips that are pushed
-/// sideways by themselves are let be.
+/// Script that lists anything that overflows the window and any button with clipped text. Horizontally scrolling strips are exempt.
 const CUT_OFF: &str = r#"
 const found = [];
 const tell = (one) => `${one.dataset.testid ?? one.className} ${one.textContent.trim().slice(0, 30)}`;
@@ -105,8 +104,7 @@ const stage = document.querySelector(".page")?.dataset.pane === "stage" && docum
 if (stage && stage.clientHeight < 130) found.push(`the stage is ${stage.clientHeight} px high`);
 return found;"#;
 
-/// What is pressed is 44 pixels wide and high: itself, its label, or the card that it stands for. Marks in charts, which are
-/// as long as what they stand for, are also in the lists beside them.
+/// Script that lists touch targets under 44 by 44 pixels, measuring the enclosing label or card where there is one. Chart marks are exempt, because their size represents data and adjacent lists offer the same items.
 const TARGETS: &str = r#"
 const found = [];
 const over = document.querySelector("dialog");
@@ -124,15 +122,15 @@ return found;"#;
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn where_motion_is_unwelcome_no_mark_travels() -> Result<()> {
+async fn reduced_motion_stops_message_animation() -> Result<()> {
     visit("where_motion_is_unwelcome", async |page| {
-        // The larger the stage, the further a mark goes from frame to frame.
+        // The distance that a message mark moves per frame depends on the size of the cluster view.
         page.as_a_newcomer().await?;
-        // So it does when frames are late; and how many messages are on their way depends on the moment.
+        // Use a virtual clock, because late frames also increase that distance, and the number of messages in flight varies over time.
         page.virtual_clock(16).await?;
         let (travelling, marks) = steps(page, "no-preference").await?;
         ensure!(marks > 200 && 2 * travelling > marks, "{travelling} small steps of {marks} marks");
-        // A mark that is used again for a message on the same way may be near the place where it was.
+        // Allow a few small steps, because a mark reused for another message on the same route may land near its old position.
         let (travelling, marks) = steps(page, "reduce").await?;
         ensure!(marks > 200 && 50 * travelling < marks, "{travelling} small steps of {marks} marks");
         Ok(())
@@ -140,7 +138,7 @@ async fn where_motion_is_unwelcome_no_mark_travels() -> Result<()> {
     .await
 }
 
-/// How often a mark went a little way from one frame to the next, and how many marks were seen.
+/// Returns how often a message mark moved slightly between two frames, and how many marks were observed.
 async fn steps(page: &Page, motion: &str) -> Result<(u32, u32)> {
     let features = json!({ "features": [{ "name": "prefers-reduced-motion", "value": motion }] });
     page.chromium("Emulation.setEmulatedMedia", features).await?;
@@ -151,7 +149,7 @@ async fn steps(page: &Page, motion: &str) -> Result<(u32, u32)> {
     Ok(serde_json::from_value(counted)?)
 }
 
-/// A step is small when the mark looks the same and moves a few pixels: other messages for which it is used are elsewhere.
+/// Script that counts small steps, in which a mark keeps its class and moves a few pixels. A mark reused for another message jumps further.
 const STEPS: &str = r##"
 const done = arguments[arguments.length - 1];
 const last = new Map();

@@ -10,14 +10,14 @@ pub async fn open_at(page: &Page, key: &str, seconds: u64) -> Result<()> {
     page.open_at(key, Time(seconds * 1_000_000)).await
 }
 
-async fn until_number(page: &Page, id: &str, is: fn(f64) -> bool) -> Result<()> {
-    page.until(id, async || Ok(page.text(id).await?.and_then(|text| text.parse().ok()).filter(|it| is(*it)).map(drop)))
+async fn until_number(page: &Page, id: &str, predicate: fn(f64) -> bool) -> Result<()> {
+    page.until(id, async || Ok(page.text(id).await?.and_then(|text| text.parse().ok()).filter(|number| predicate(*number)).map(drop)))
         .await
 }
 
-pub async fn is_accessible(page: &Page, what: &str) -> Result<()> {
+pub async fn is_accessible(page: &Page, description: &str) -> Result<()> {
     let Some(axe) = axe()? else { return Ok(()) };
-    look(page, &axe, what).await
+    look(page, &axe, description).await
 }
 
 #[tokio::test]
@@ -82,7 +82,7 @@ async fn six_lanes_show_which_cures_work() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_failed_request_tells_its_own_breaker_from_a_dead_server() -> Result<()> {
+async fn failed_request_distinguishes_an_open_breaker_from_a_dead_server() -> Result<()> {
     visit("a_failed_request", async |page| {
         open_at(page, "breaker-or-outage", 7).await?;
         page.says("patience", &["gave up", "breaker open"]).await?;
@@ -118,10 +118,10 @@ async fn a_detector_is_changed_in_a_run_and_alarms_and_spares_are_shown() -> Res
             ("cold-standby", 9_000_000, "formula", "99.68"),
             ("retry-layers", 9, "layers", "database ×"),
         ];
-        for (key, seconds, id, words) in few(1, others) {
+        for (key, seconds, id, expected) in few(1, others) {
             open_at(page, key, seconds).await?;
             page.click("tab-resilience").await?;
-            page.says(id, &[words]).await?;
+            page.says(id, &[expected]).await?;
             is_accessible(page, key).await?;
         }
         Ok(())

@@ -19,9 +19,9 @@ async fn a_saved_run_survives_a_reload() -> Result<()> {
     visit("a_saved_run_survives_a_reload", async |page| {
         let (shown, hash) = run_with_a_crash(page, 0.09).await?;
         page.click("tab-metrics").await?;
-        // The address follows the page after a pause.
-        let has_tab = async || Ok(Some(page.link().await?).filter(|link| link.view.values().any(|it| it == "metrics")));
-        let known = page.until("the tab in the address", has_tab).await?;
+        // The URL is updated after a short delay.
+        let has_tab = async || Ok(Some(page.link().await?).filter(|link| link.view.values().any(|value| value == "metrics")));
+        let saved_link = page.until("the tab in the address", has_tab).await?;
         page.press_with_control('s').await?;
         page.says("note", &["Saved: "]).await?;
 
@@ -40,8 +40,8 @@ async fn a_saved_run_survives_a_reload() -> Result<()> {
         page.click("open-run").await?;
         shows(page, &shown, &hash).await?;
         ensure!(page.text("saved-sheet").await?.is_none(), "the sheet lies over the run that it opened");
-        page.until("what was looked at", async || Ok((page.link().await? == known).then_some(()))).await?;
-        // Saved again, it is called after the first.
+        page.until("what was looked at", async || Ok((page.link().await? == saved_link).then_some(()))).await?;
+        // A second save derives its name from the first.
         page.press_with_control('s').await?;
         page.says("note", &["Saved: Mine <b> 2"]).await?;
         Ok(())
@@ -51,7 +51,7 @@ async fn a_saved_run_survives_a_reload() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn saved_runs_leave_as_files_and_come_back() -> Result<()> {
+async fn saved_runs_are_exported_and_imported() -> Result<()> {
     visit("saved_runs_leave_as_files_and_come_back", async |page| {
         let folder = downloads(page, "saved_runs_leave_as_files").await?;
         let (shown, hash) = run_with_a_crash(page, 0.09).await?;
@@ -65,12 +65,12 @@ async fn saved_runs_leave_as_files_and_come_back() -> Result<()> {
         ensure!(names(page).await? == ["Second", "First"], "{:?}", names(page).await?);
 
         page.click("export-run").await?;
-        let one = downloaded(page, &folder, "Second.switchyard").await?;
-        ensure!(link::decode(&one)?.inputs().len() == 1, "the file is not the run's link");
+        let single_run = downloaded(page, &folder, "Second.switchyard").await?;
+        ensure!(link::decode(&single_run)?.inputs().len() == 1, "the file is not the run's link");
         page.click("export-runs").await?;
-        let said = page.says("saved-said", &["switchyard-"]).await?;
-        let all = said.split_whitespace().last().context("the file has a name")?;
-        downloaded(page, &folder, all).await?;
+        let status = page.says("saved-said", &["switchyard-"]).await?;
+        let bundle_name = status.split_whitespace().last().context("the file has a name")?;
+        downloaded(page, &folder, bundle_name).await?;
 
         // Deleted, put back, and deleted again.
         page.click("delete-run").await?;
@@ -78,13 +78,13 @@ async fn saved_runs_leave_as_files_and_come_back() -> Result<()> {
         page.until("one run", async || Ok((names(page).await? == ["First"]).then_some(()))).await?;
         page.click("restore").await?;
         page.until("both runs", async || Ok((names(page).await?.len() == 2).then_some(()))).await?;
-        for left in [1, 0] {
+        for remaining in [1, 0] {
             page.click("delete-run").await?;
-            page.until("a run less", async || Ok((names(page).await?.len() == left).then_some(()))).await?;
+            page.until("a run less", async || Ok((names(page).await?.len() == remaining).then_some(()))).await?;
         }
         page.says("saved-none", &["Nothing is saved yet"]).await?;
 
-        let path = folder.join(all);
+        let path = folder.join(bundle_name);
         let input = page.find("import-runs").await?;
         input.send_keys(path.to_str().context("a path in Unicode")?).await?;
         page.says("saved-said", &["2 runs imported"]).await?;
@@ -92,10 +92,10 @@ async fn saved_runs_leave_as_files_and_come_back() -> Result<()> {
         input.send_keys(path.to_str().context("a path in Unicode")?).await?;
         page.says("saved-said", &["0 runs imported", "2 were there already"]).await?;
 
-        // The file of one opens like any other file, here on a first visit.
+        // An exported run opens like any other file, even in a fresh browser profile.
         let other = page.another().await?;
         other.open("").await?;
-        open_file(&other, "Second.switchyard", one.as_bytes()).await?;
+        open_file(&other, "Second.switchyard", single_run.as_bytes()).await?;
         shows(&other, &shown, &hash).await?;
         ensure!(other.complaints().await?.is_empty());
         Ok(())
@@ -105,12 +105,12 @@ async fn saved_runs_leave_as_files_and_come_back() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_crashed_tab_offers_what_it_held() -> Result<()> {
+async fn crashed_tab_offers_to_restore_its_run() -> Result<()> {
     visit("a_crashed_tab_offers_what_it_held", async |page| {
         let spare = page.client.new_window(true).await?.handle;
         let (shown, hash) = run_with_a_crash(page, 0.09).await?;
         until_kept(page, &shown).await?;
-        // The tab dies: the driver says so.
+        // Crash the tab, and ignore the driver's error about it.
         let _ = page.client.goto("chrome://crash").await;
         page.client.switch_to_window(spare.clone()).await?;
         page.open("").await?;
@@ -119,7 +119,7 @@ async fn a_crashed_tab_offers_what_it_held() -> Result<()> {
         shows(page, &shown, &hash).await?;
         ensure!(page.text("offer").await?.is_none(), "what was taken is still offered");
 
-        // Another tab does not offer what this one has; when this one is gone, it does, once.
+        // Another tab offers to restore this tab's run only after this tab has closed, and only once.
         let third = page.client.new_window(true).await?.handle;
         page.client.switch_to_window(third.clone()).await?;
         page.open("").await?;
@@ -146,7 +146,7 @@ async fn a_crashed_tab_offers_what_it_held() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_reload_in_the_middle_of_a_run_offers_what_the_address_does_not_know() -> Result<()> {
+async fn reload_during_playback_offers_to_restore_inputs_missing_from_the_url() -> Result<()> {
     visit("a_reload_in_the_middle_of_a_run", async |page| {
         let (shown, _) = run_with_a_crash(page, 0.05).await?;
         page.link().await?;
@@ -159,7 +159,7 @@ async fn a_reload_in_the_middle_of_a_run_offers_what_the_address_does_not_know()
         page.click("take-offer").await?;
         page.until("both deeds", async || Ok((page.link().await?.inputs().len() == 2).then_some(()))).await?;
 
-        // Paused, the address knows it all: nothing is offered, and it is kept on.
+        // While paused, the URL holds the whole state, so no recovery is offered and autosaving continues.
         page.until("it to be kept as the address has it", async || {
             Ok(kept(page).await?.iter().any(|text| text.contains("\"whole\":true")).then_some(()))
         })
@@ -175,12 +175,12 @@ async fn a_reload_in_the_middle_of_a_run_offers_what_the_address_does_not_know()
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn who_only_looks_on_leaves_nothing() -> Result<()> {
+async fn viewing_a_shared_or_embedded_run_stores_nothing() -> Result<()> {
     visit("who_only_looks_on_leaves_nothing", async |page| {
         run_with_a_crash(page, 0.05).await?;
         page.link().await?;
         let shared = page.client.current_url().await?;
-        // In another profile: this one keeps what was done.
+        // Use another profile, because this one has already stored the run.
         let other = page.another().await?;
         other.open(&format!("#{}", shared.fragment().context("the address carries the run")?)).await?;
         other.play(true).await?;
@@ -196,8 +196,8 @@ async fn who_only_looks_on_leaves_nothing() -> Result<()> {
         other.open("").await?;
         sheet(&other).await?;
         other.says("saved-none", &["Nothing is saved yet"]).await?;
-        let kept: Vec<String> = kept(&other).await?;
-        ensure!(kept.is_empty(), "{kept:?}");
+        let stored: Vec<String> = kept(&other).await?;
+        ensure!(stored.is_empty(), "{stored:?}");
         Ok(())
     })
     .await
@@ -235,7 +235,7 @@ async fn a_run_too_long_for_a_link_is_saved_as_a_file() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_browser_that_keeps_nothing_says_so_and_offers_a_file() -> Result<()> {
+async fn blocked_storage_is_reported_and_a_file_is_offered() -> Result<()> {
     visit("a_browser_that_keeps_nothing_says_so", async |page| {
         let folder = downloads(page, "a_browser_that_keeps_nothing").await?;
         let refuse =
@@ -257,9 +257,9 @@ async fn a_browser_that_keeps_nothing_says_so_and_offers_a_file() -> Result<()> 
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_full_browser_says_so() -> Result<()> {
+async fn exceeded_storage_quota_is_reported() -> Result<()> {
     visit("a_full_browser_says_so", async |page| {
-        // Before the page keeps its state for the first time: Chromium remembers the room that it found then.
+        // Set the quota before the page first stores its state, because Chromium caches the free space that it finds then.
         let origin = page.address.trim_end_matches('/');
         page.chromium("Storage.overrideQuotaForOrigin", json!({ "origin": origin, "quotaSize": 1 })).await?;
         run_with_a_crash(page, 0.05).await?;
@@ -273,19 +273,19 @@ async fn a_full_browser_says_so() -> Result<()> {
     .await
 }
 
-/// The opening scenario with a worker crashed by hand, paused later: what it shows, and its fingerprint.
-async fn run_with_a_crash(page: &Page, share: f64) -> Result<(Moment, String)> {
+/// Crashes a worker in the default scenario and seeks to `fraction` of the timeline. Returns the page's state and fingerprint.
+async fn run_with_a_crash(page: &Page, fraction: f64) -> Result<(Moment, String)> {
     page.open_and_pause().await?;
     page.scrub(0.03).await?;
     page.click("worker-w2").await?;
     page.click("crash").await?;
     page.press(&[Key::Escape]).await?;
-    page.scrub(share).await?;
+    page.scrub(fraction).await?;
     Ok((page.moment().await?, fingerprint(page).await?))
 }
 
-/// Lays the sheet of saved runs over the page, and waits until it is read.
-async fn sheet(page: &Page) -> Result<()> {
+/// Opens the dialog of saved runs, and waits until its list has loaded.
+/*>>open_saved_runs*/ async fn sheet(page: &Page) -> Result<()> {
     page.find("stage").await?;
     page.type_text("j").await?;
     page.find("saved-sheet").await?;
@@ -293,43 +293,43 @@ async fn sheet(page: &Page) -> Result<()> {
     page.until("the list", async || Ok(page.ask::<bool>(read, Vec::new()).await?.then_some(()))).await
 }
 
-/// The names of the saved runs.
+/// Returns the names of the saved runs.
 async fn names(page: &Page) -> Result<Vec<String>> {
     page.ask("return [...document.querySelectorAll('[data-testid=run-name]')].map((field) => field.value)", Vec::new())
         .await
 }
 
-/// The page comes to show this moment, with this fingerprint.
-async fn shows(page: &Page, wanted: &Moment, hash: &str) -> Result<()> {
-    let look = async || Ok(Some(page.moment().await?).filter(|moment| moment == wanted));
-    let waited = page.until("the saved moment", look).await;
-    ensure!(waited.is_ok(), "expected {wanted:?}, and the page shows {:?}", page.moment().await?);
+/// Waits until the page's state equals `expected`, and checks that its fingerprint is `hash`.
+/*>>wait_for_snapshot*/ async fn shows(page: &Page, expected: &Moment, hash: &str) -> Result<()> {
+    let poll = async || Ok(Some(page.moment().await?).filter(|snapshot| snapshot == expected));
+    let waited = page.until("the saved moment", poll).await;
+    ensure!(waited.is_ok(), "expected {expected:?}, and the page shows {:?}", page.moment().await?);
     ensure!(fingerprint(page).await? == hash, "the fingerprints differ");
     ensure!(page.text("banner").await?.is_none(), "{:?}", page.text("banner").await?);
     Ok(())
 }
 
-/// What the browser keeps, as it keeps it.
-async fn kept(page: &Page) -> Result<Vec<String>> {
+/// Returns the raw entries of the page's IndexedDB store.
+/*>>stored_entries*/ async fn kept(page: &Page) -> Result<Vec<String>> {
     let found = page.client.execute_async(KEPT, Vec::new()).await?;
     Ok(serde_json::from_value(found)?)
 }
 
-async fn until_kept(page: &Page, shown: &Moment) -> Result<()> {
+/*>>until_autosaved*/ async fn until_kept(page: &Page, shown: &Moment) -> Result<()> {
     until_kept_at(page, |at| (at - shown.seconds()).abs() < 0.001, 1).await
 }
 
-/// Waits until the state of a tab with so many deeds is kept, at a moment in seconds that will do.
-async fn until_kept_at(page: &Page, good: impl Fn(f64) -> bool, deeds: u64) -> Result<()> {
+/// Waits for an autosave with `action_count` user actions whose time, in seconds, satisfies `is_expected_time`.
+/*>>until_autosaved_at*/ async fn until_kept_at(page: &Page, is_expected_time: impl Fn(f64) -> bool, action_count: u64) -> Result<()> {
     page.until("the state to be kept", async || {
-        let all = kept(page).await?;
-        let entries = all.iter().filter_map(|text| serde_json::from_str::<serde_json::Value>(text).ok());
+        let stored = kept(page).await?;
+        let entries = stored.iter().filter_map(|text| serde_json::from_str::<serde_json::Value>(text).ok());
         let at = |entry: &serde_json::Value| {
             let span = entry["at"].as_str()?.parse::<switchyard::clock::Duration>().ok()?;
             Some(span.0 as f64 / 1e6)
         };
-        let mut left = entries.filter(|entry| !entry["left"].is_null() && entry["deeds"].as_u64() == Some(deeds));
-        Ok(left.any(|entry| at(&entry).is_some_and(&good)).then_some(()))
+        let mut autosaves = entries.filter(|entry| !entry["left"].is_null() && entry["deeds"].as_u64() == Some(action_count));
+        Ok(autosaves.any(|entry| at(&entry).is_some_and(&is_expected_time)).then_some(()))
     })
     .await
 }
@@ -341,29 +341,29 @@ async fn until_declined(page: &Page) -> Result<()> {
     .await
 }
 
-/// Lets the browser save files in a folder of their own, which is empty.
+/// Directs the browser's downloads to an empty folder, and returns that folder.
 async fn downloads(page: &Page, name: &str) -> Result<PathBuf> {
     let folder = scratch()?.join(name);
     if folder.is_dir() {
         fs::remove_dir_all(&folder)?;
     }
     fs::create_dir_all(&folder)?;
-    let wish = json!({ "behavior": "allow", "downloadPath": folder.to_str().context("a path in Unicode")? });
-    page.chromium("Browser.setDownloadBehavior", wish).await?;
+    let behavior = json!({ "behavior": "allow", "downloadPath": folder.to_str().context("a path in Unicode")? });
+    page.chromium("Browser.setDownloadBehavior", behavior).await?;
     Ok(folder)
 }
 
-/// The text of a file that the browser saves.
+/// Waits for the download `name` and returns its text.
 async fn downloaded(page: &Page, folder: &PathBuf, name: &str) -> Result<String> {
     let file = folder.join(name);
     let read = async || Ok(fs::read_to_string(&file).ok().filter(|text| !text.is_empty()));
     let text = page.until(name, read).await;
-    text.with_context(|| format!("there is {:?}", fs::read_dir(folder).map(|all| all.flatten().collect::<Vec<_>>())))
+    text.with_context(|| format!("there is {:?}", fs::read_dir(folder).map(|entries| entries.flatten().collect::<Vec<_>>())))
 }
 
 const CRASHED: &str = "return document.querySelectorAll('[data-testid^=control-][data-health=crashed]').length";
 
-const KEPT: &str = r#"
+/*>>READ_STORE*/ const KEPT: &str = r#"
 const done = arguments[arguments.length - 1];
 // Opening it would make it.
 indexedDB.databases().then((known) => {

@@ -1,4 +1,4 @@
-//! SCORM packages: made on the guide's page, checked against the schemas of 1.2, and run in `scorm-again`.
+//! Tests of SCORM packages, which are built on the teacher's guide page, validated against the SCORM 1.2 schemas, and run with `scorm-again` as the learning management system (LMS).
 
 mod delivery;
 mod moodle;
@@ -17,20 +17,20 @@ use crate::harness::{Page, root, scratch, visit};
 
 const GUIDE: &str = "embed/guide/en/scorm.html";
 
-/// A teacher's exercise that [`solve`] solves too.
-const OWN: &str = "{title: Pile up, task: Let 5 tasks wait., scenario: single-queue, set: [until=60s, 'expect={}'],
+/// A custom exercise that [`solve`] also solves.
+/*>>CUSTOM_EXERCISE*/ const OWN: &str = "{title: Pile up, task: Let 5 tasks wait., scenario: single-queue, set: [until=60s, 'expect={}'],
     may: [pause, resume], inputs_max: 2, reach: [{when: queue of server >= 5, say: 5 tasks wait}]}";
 
-/// The lesson in the course system's frame, and the figure of its exercise.
-const WITHIN: &str = "const lesson = document.querySelector('iframe').contentDocument;
+/// Script prelude that binds `lesson` to the document in the LMS's iframe, and `figure` to its exercise.
+/*>>LESSON_PRELUDE*/ const WITHIN: &str = "const lesson = document.querySelector('iframe').contentDocument;
     const figure = lesson.querySelector('.exercise switchyard-figure');";
 
-/// Defines `one`, which finds an element of the figure by its test id. It follows [`WITHIN`].
+/// Script prelude that defines `one`, which finds an element of the figure by its test ID. Must follow [`LESSON_PRELUDE`].
 const EDITOR: &str = "figure.scrollIntoView(); const one = (id) =>
     figure.shadowRoot.querySelector('iframe').contentDocument.querySelector(`[data-testid=${id}]`);";
 
-/// Saves the package that the form describes, validates and unpacks it, and serves it with a course system beside it.
-async fn packed(page: &Page, tools: &Path, name: &str) -> Result<Server> {
+/// Saves the package that the form describes, validates and unpacks it, and serves it together with a test LMS.
+/*>>pack_and_serve*/ async fn packed(page: &Page, tools: &Path, name: &str) -> Result<Server> {
     page.ask::<()>(KEEP, vec![]).await?;
     page.click("scorm-save").await?;
     page.says("scorm-status", &["Saved"]).await?;
@@ -45,18 +45,18 @@ async fn packed(page: &Page, tools: &Path, name: &str) -> Result<Server> {
     Server::start(&folder, 0)
 }
 
-/// Launches the package for a student of whom the course system has this record.
+/// Launches the package for a student whose LMS data is `record`.
 async fn launch(page: &Page, course: &Server, record: &Value) -> Result<()> {
     page.client.goto(&course.address()).await?;
     page.ask("return launch(arguments[0])", vec![record.clone()]).await
 }
 
-/// Waits until the course system has committed this status and score, and tells the whole record.
-async fn reported(page: &Page, status: &str, score: u32) -> Result<Value> {
-    let is_it =
+/// Waits until the LMS has committed `status` and `score`, and returns the whole record.
+/*>>wait_for_commit*/ async fn reported(page: &Page, status: &str, score: u32) -> Result<Value> {
+    let is_expected =
         |cmi: &Value| cmi["core"]["lesson_status"] == status && cmi["core"]["score"]["raw"] == json!(score.to_string());
-    let look = async || Ok(Some(page.ask::<Value>("return window.committed", vec![]).await?).filter(is_it));
-    let record = page.until(&format!("{status} with {score}"), look).await?;
+    let poll = async || Ok(Some(page.ask::<Value>("return window.committed", vec![]).await?).filter(is_expected));
+    let record = page.until(&format!("{status} with {score}"), poll).await?;
     let errors: Vec<String> = page.ask("return window.errors", vec![]).await?;
     ensure!(errors.is_empty(), "the runtime refused {errors:?}");
     Ok(record)
@@ -92,7 +92,7 @@ async fn type_source(page: &Page, source: &str) -> Result<()> {
     page.ask(&script, vec![json!(source)]).await
 }
 
-/// Solves the exercise of `queues` in the package's own program.
+/// Solves the exercise of the `queues` lesson in the packaged simulator.
 async fn solve(page: &Page) -> Result<()> {
     let script = format!(
         "{WITHIN} figure.scrollIntoView(); return (async () => {{
@@ -118,14 +118,14 @@ async fn a_packed_lesson_validates_and_reports_its_score() -> Result<()> {
         predict(page).await?;
         let halfway = reported(page, "incomplete", 50).await?;
 
-        // The record is the course system's: another student at this browser begins anew, and this one goes on.
+        // Progress belongs to the LMS record: another student in the same browser starts from scratch, and the first one resumes.
         launch(page, &course, &json!({})).await?;
         reported(page, "incomplete", 0).await?;
         launch(page, &course, &json!({ "suspend_data": halfway["suspend_data"] })).await?;
         solve(page).await?;
         let record = reported(page, "completed", 100).await?;
-        let kept: Value = serde_json::from_str(record["suspend_data"].as_str().unwrap_or_default())?;
-        ensure!(exercise::verify(kept["code"].as_str().unwrap_or_default()).is_ok(), "{kept}");
+        let stored: Value = serde_json::from_str(record["suspend_data"].as_str().unwrap_or_default())?;
+        ensure!(exercise::verify(stored["code"].as_str().unwrap_or_default()).is_ok(), "{stored}");
         page.ask::<()>("document.querySelector('iframe').remove()", vec![]).await?;
         ensure!(page.ask::<bool>("return API.isTerminated()", vec![]).await?, "the session did not end");
         Ok(())
@@ -191,8 +191,8 @@ async fn a_code_too_long_for_the_record_is_left_out_and_the_score_stays() -> Res
             const text = written({ version: 1, guesses: { q: 1 }, solved: true, code: 'x'.repeat(length) });
             return [text.length <= 4096, read(text).solved, read(text).code?.length ?? 0];
         }))";
-        let kept: Value = page.ask(script, vec![json!(format!("{}scorm/record.js", page.address))]).await?;
-        ensure!(kept == json!([[true, true, 4000], [true, true, 0]]), "{kept}");
+        let stored: Value = page.ask(script, vec![json!(format!("{}scorm/record.js", page.address))]).await?;
+        ensure!(stored == json!([[true, true, 4000], [true, true, 0]]), "{stored}");
         Ok(())
     })
     .await
@@ -200,7 +200,7 @@ async fn a_code_too_long_for_the_record_is_left_out_and_the_score_stays() -> Res
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_code_exercise_keeps_its_script_as_evidence_and_from_the_next_student() -> Result<()> {
+async fn code_exercise_records_its_script_and_hides_it_from_the_next_student() -> Result<()> {
     let Some(tools) = needed("scorm-again", tools::node_modules()?) else { return Ok(()) };
     let solution = include_str!("../solutions/write-shortest.rhai");
     visit("scorm_coding", async |page| {
@@ -216,8 +216,8 @@ async fn a_code_exercise_keeps_its_script_as_evidence_and_from_the_next_student(
         type_source(page, solution).await?;
         page.ask::<()>(&format!("{WITHIN} {EDITOR} one('run-tests').click()"), vec![]).await?;
         let record = reported(page, "completed", 100).await?;
-        let kept: Value = serde_json::from_str(record["suspend_data"].as_str().unwrap_or_default())?;
-        ensure!(kept["script"] == solution, "{kept}");
+        let stored: Value = serde_json::from_str(record["suspend_data"].as_str().unwrap_or_default())?;
+        ensure!(stored["script"] == solution, "{stored}");
         ensure!([source("s2").await?, source("s1").await?] == [&*start, solution]);
         Ok(())
     })

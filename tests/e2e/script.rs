@@ -1,4 +1,4 @@
-//! A reader's own policy: typed, compared, shared, corrected, tested, and stopped when it never ends.
+//! Tests of user-written policy scripts: typing, comparing, sharing, correcting and testing them, and stopping an endless loop.
 
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;
@@ -12,7 +12,7 @@ use crate::harness::{Page, visit};
 
 const SJF: &str = "fn key(task, now) {\n    task.work\n}";
 
-/// The text area gets its text after it is rendered.
+/// Waits until the editor contains `source`. The text area is filled only after it has been rendered.
 async fn has_source(page: &Page, source: &str) -> Result<()> {
     page.until(source, async || Ok(page.find("script").await?.prop("value").await?.filter(|text| text == source)))
         .await
@@ -52,11 +52,11 @@ async fn shortest_job_first_is_typed_lowers_the_mean_wait_and_opens_from_its_lin
         ensure!(page.ask::<bool>("return document.activeElement.id != 'script'", Vec::new()).await?, "no way out");
 
         page.click("share").await?;
-        let reader = page.another().await?;
-        reader.client.goto(page.client.current_url().await?.as_str()).await?;
-        reader.says("rivals-verdict", &["same figures", "Shortest job first"]).await?;
-        has_source(&reader, SJF).await?;
-        reader.says("time", &["0:12.000"]).await.map(drop)
+        let second_page = page.another().await?;
+        second_page.client.goto(page.client.current_url().await?.as_str()).await?;
+        second_page.says("rivals-verdict", &["same figures", "Shortest job first"]).await?;
+        has_source(&second_page, SJF).await?;
+        second_page.says("time", &["0:12.000"]).await.map(drop)
     })
     .await
 }
@@ -88,7 +88,7 @@ async fn a_code_exercise_is_made_from_a_script_and_solved_by_its_tests() -> Resu
         page.click("run-tests").await?;
         page.says("goal", &["10.25", "at most 5.625"]).await?;
         page.click("show-seed").await?;
-        // The maker ends an open run 1 minute after the moment on the screen.
+        // The exercise maker ends an unbounded run 1 minute after the displayed time.
         page.says("time", &["1:12.000"]).await?;
         page.fill("script", SJF).await?;
         page.click("run-tests").await?;
@@ -99,7 +99,7 @@ async fn a_code_exercise_is_made_from_a_script_and_solved_by_its_tests() -> Resu
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn what_was_typed_survives_an_example_a_reload_and_another_role() -> Result<()> {
+async fn script_draft_survives_an_example_a_reload_and_a_change_of_role() -> Result<()> {
     const WRONG: &str = "fn key(task, now) { task.wrok }";
     visit("script_draft", async |page| {
         page.open("#write").await?;
@@ -135,7 +135,7 @@ async fn a_scenario_with_an_error_is_kept_until_it_is_discarded() -> Result<()> 
         page.type_text("e").await?;
         page.says("editor-error", &["nodez"]).await?;
         page.click("editor-discard").await?;
-        let text = async || Ok(page.find("editor-text").await?.prop("value").await?.filter(|it| it.contains("Convoy")));
+        let text = async || Ok(page.find("editor-text").await?.prop("value").await?.filter(|value| value.contains("Convoy")));
         page.until("the scenario's own text", text).await.map(drop)
     })
     .await

@@ -12,7 +12,7 @@ use crate::{
     harness::{Background, free_port, root, scratch, visit_at},
 };
 
-/// The workload and the verdict in each row.
+/// Script that returns the workload and the verdict of each table row.
 const ROWS: &str = "return [...document.querySelectorAll('tbody tr')].map((row) => `${row.cells[1].innerText} ${row.cells[2].innerText}`)";
 
 #[tokio::test]

@@ -1,4 +1,4 @@
-//! Links: what was shared is what is opened, and a broken one says so.
+//! Tests of shared links: a link restores the shared state, and a damaged link is reported.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
@@ -21,22 +21,22 @@ async fn a_copied_link_opens_the_same_state_for_somebody_else() -> Result<()> {
         page.scrub(0.09).await?;
         let fingerprint = fingerprint(page).await?;
         let shared = page.moment().await?;
-        let known = page.link().await?;
-        ensure!(known.inputs().len() == 2, "{:?}", known.inputs());
+        let original_link = page.link().await?;
+        ensure!(original_link.inputs().len() == 2, "{:?}", original_link.inputs());
 
         let link = copied(page).await?;
         ensure!(link == page.client.current_url().await?.as_str(), "the address is not the copied link");
         let other = page.another().await?;
         other.client.goto(&link).await?;
         let opened = other.until("the same moment", async || {
-            Ok(Some(other.moment().await?).filter(|moment| moment.time == shared.time))
+            Ok(Some(other.moment().await?).filter(|snapshot| snapshot.time == shared.time))
         });
         ensure!(opened.await? == shared, "shared {shared:?}, opened {:?}", other.moment().await?);
         ensure!(other.text("banner").await?.is_none(), "{:?}", other.text("banner").await?);
         ensure!(self::fingerprint(&other).await? == fingerprint, "the fingerprints differ");
-        // It goes on to share the same.
+        // Sharing again from the second page produces the same link.
         other.click("share").await?;
-        ensure!(other.link().await? == known);
+        ensure!(other.link().await? == original_link);
         ensure!(other.complaints().await?.is_empty());
         Ok(())
     })
@@ -45,22 +45,22 @@ async fn a_copied_link_opens_the_same_state_for_somebody_else() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn half_a_link_says_so_and_harms_nothing() -> Result<()> {
+async fn truncated_link_is_reported_and_leaves_the_run_unchanged() -> Result<()> {
     visit("half_a_link_says_so", async |page| {
         page.open_and_pause().await?;
         page.scrub(0.04).await?;
         page.link().await?;
-        let whole = page.client.current_url().await?;
-        let fragment = whole.fragment().context("the address carries the run")?;
+        let url = page.client.current_url().await?;
+        let fragment = url.fragment().context("the address carries the run")?;
         let half = format!("#{}", &fragment[..fragment.len() / 2]);
 
-        // Opened anew, the default scenario runs.
+        // On a fresh load, the page falls back to the default scenario.
         page.open(&half).await?;
         page.says("banner", &["could not be opened", "cut"]).await?;
         tasks_finish(page).await?;
         page.click("dismiss").await?;
 
-        // Put into the address of a running page, it leaves the run alone.
+        // In a page that is already open, the damaged link leaves the run unchanged.
         page.play(false).await?;
         page.link().await?;
         let before = page.moment().await?;
@@ -90,13 +90,13 @@ async fn a_run_that_ends_by_itself_is_in_the_address() -> Result<()> {
     .await
 }
 
-/// The fingerprint of the moment: 16 hexadecimal digits.
+/// Returns the displayed fingerprint of the run so far, as 16 hexadecimal digits.
 pub async fn fingerprint(page: &Page) -> Result<String> {
-    let said = async || Ok(page.text("fingerprint").await?.filter(|text| text.len() == 16));
-    page.until("the fingerprint", said).await
+    let poll = async || Ok(page.text("fingerprint").await?.filter(|text| text.len() == 16));
+    page.until("the fingerprint", poll).await
 }
 
-/// Presses the button, and reads the clipboard.
+/// Clicks the share button and returns the clipboard's text.
 async fn copied(page: &Page) -> Result<String> {
     let permissions = json!({ "permissions": ["clipboardReadWrite", "clipboardSanitizedWrite"] });
     page.chromium("Browser.grantPermissions", permissions).await?;

@@ -1,7 +1,6 @@
-//! Pictures of the page in six scenarios, at three widths, light and dark, for people to look at: `dist/shots/`, as
-//! `scenario-width-theme.png`.
+//! Takes screenshots of six scenarios, at three widths and in both themes, for manual review. They are saved as `dist/shots/scenario-width-theme.png`.
 //!
-//! A link leads to the moment, and clicks to what is looked at; time stands still, so the same pictures come out again.
+//! Each scene is opened from a link to a fixed time and set up by clicks. Playback is paused, so the screenshots are reproducible.
 
 use std::{fs, path::Path};
 
@@ -37,13 +36,13 @@ async fn six_scenarios_are_pictured_in_dark() -> Result<()> {
     visit("six_scenarios_are_pictured_in_dark", async |page| every_scene(page, "dark").await).await
 }
 
-/// What leads from a link to a picture.
+/// A user action that prepares a screenshot.
 enum Step {
     Click(&'static str),
     Type(&'static str),
     Press(Key),
-    /// One leap on.
-    Later,
+    /// A jump forward in time (Shift+Right).
+    /*>>JumpForward*/ Later,
 }
 
 use Step::{Click, Later, Press, Type};
@@ -52,9 +51,9 @@ struct Scene {
     name: &'static str,
     link: String,
     steps: &'static [Step],
-    /// Where the inspector is a drawer, it is closed when it tells less than what it hides.
+    /// Extra steps for a tablet, which close the inspector's drawer if it covers something more informative.
     tablet: &'static [Step],
-    /// What a phone shows: there is room for one part of the page.
+    /// Extra steps for a phone, which select the one part of the page that fits.
     phone: &'static [Step],
 }
 
@@ -123,7 +122,7 @@ async fn every_scene(page: &Page, theme: &str) -> Result<()> {
     Ok(())
 }
 
-async fn picture(page: &Page, scene: &Scene, theme: &str, shots: &Path) -> Result<()> {
+/*>>capture_scene*/ async fn picture(page: &Page, scene: &Scene, theme: &str, shots: &Path) -> Result<()> {
     let (width, height) = SIZES[0];
     page.size(width, height).await?;
     // Panels that an earlier scene put side by side are remembered.
@@ -147,7 +146,7 @@ async fn picture(page: &Page, scene: &Scene, theme: &str, shots: &Path) -> Resul
     Ok(())
 }
 
-async fn follow(page: &Page, steps: &[Step]) -> Result<()> {
+/*>>perform_steps*/ async fn follow(page: &Page, steps: &[Step]) -> Result<()> {
     for step in steps {
         match step {
             Click(id) => page.click(id).await?,
@@ -159,23 +158,23 @@ async fn follow(page: &Page, steps: &[Step]) -> Result<()> {
     Ok(())
 }
 
-/// Waits until passing notes are gone, and what the last step changed has been drawn.
+/// Waits until notifications have disappeared and the last step's changes have been drawn.
 async fn settle(page: &Page) -> Result<()> {
     page.until("notes to go", async || Ok(page.text("note").await?.is_none().then_some(()))).await?;
-    // The pointer points at nothing, and nothing is drawn as if it had just been pressed.
+    // Remove the focus, so that no control looks as if it had just been pressed.
     page.ask::<Option<()>>("document.activeElement?.blur()", Vec::new()).await?;
     let drawn = "const done = arguments[0]; requestAnimationFrame(() => requestAnimationFrame(() => done(true)))";
     page.client.execute_async(drawn, Vec::new()).await?;
     Ok(())
 }
 
-/// A link to a moment of a built-in scenario.
-fn at(key: &str, at: Time) -> Result<String> {
+/// Returns a link to the built-in scenario `key` at time `at`.
+/*>>link_at*/ fn at(key: &str, at: Time) -> Result<String> {
     let scenario = builtin::scenario(key).with_context(|| format!("{key} comes with the program"))?;
     Ok(link::encode(&scenario, &[], at, None))
 }
 
-/// Twelve hundred workers in three regions, one of which loses a block of them.
+/// Returns a scenario with 1,200 workers in three regions, one of which loses 60 workers.
 fn regions() -> Result<Scenario> {
     let lost = (301..=360).map(|number| format!("  - {{at: 4s, crash: north{number}}}\n"));
     let text = format!(
@@ -201,26 +200,28 @@ script:
     Scenario::parse(&text).map_err(|problem| anyhow!("{problem}"))
 }
 
-/// A link to the moment of the default scenario with a worker down, the others at work, and messages about tasks on their way.
-pub fn eventful() -> Result<String> {
+/// Returns a link to a time in the default scenario at which one worker is down, the others are busy, and task messages are in flight.
+/*>>eventful_link*/ pub fn eventful() -> Result<String> {
     let (key, _) = builtin::SCENARIOS.first().context("there are built-in scenarios")?;
     let scenario = builtin::scenario(key).context("the first has its own key")?;
     let mut session = Session::new(scenario.clone()).map_err(|problem| anyhow!("{problem}"))?;
-    let mut best = (0, Time::ZERO);
+    let mut best_score = 0;
+let mut best_time = Time::ZERO;
     for _ in 0..4_000 {
         session.seek(session.now() + Duration::from_millis(10));
         let view = session.view();
         let score = eventfulness(&view);
-        if score > best.0 {
-            best = (score, session.now());
+        if score > best_score {
+            best_score = score;
+best_time = session.now();
         }
     }
-    ensure!(best.0 > 0, "no worker is down in the first 40 s of the default scenario");
-    Ok(link::encode(&scenario, &[], best.1, None))
+    ensure!(best_score > 0, "no worker is down in the first 40 s of the default scenario");
+    Ok(link::encode(&scenario, &[], best_time, None))
 }
 
 fn eventfulness(view: &View) -> usize {
     let down = view.workers.iter().filter(|worker| worker.health == Health::Crashed).count();
-    let flying = view.messages.iter().filter(|message| message.task.is_some() && !message.lost).count();
-    if down == 1 { flying.min(8) + 6 * view.tally.running as usize + view.tally.waiting.min(12) as usize } else { 0 }
+    let in_flight = view.messages.iter().filter(|message| message.task.is_some() && !message.lost).count();
+    if down == 1 { in_flight.min(8) + 6 * view.tally.running as usize + view.tally.waiting.min(12) as usize } else { 0 }
 }

@@ -1,4 +1,4 @@
-//! The pages around the playground, all of them as the built site has them: readable without a script, and for everyone.
+//! Tests that all static pages of the built site are accessible and readable without JavaScript.
 
 use std::collections::BTreeMap;
 
@@ -10,19 +10,19 @@ use xtask::{files::files, site};
 use crate::access::{axe, look};
 use crate::harness::{Page, few, root, visit};
 
-/// Pages that are made by the program and say so where it cannot run.
+/// Pages that a wasm application renders, and that only show a notice if it cannot run.
 const PROGRAMS: [&str; 3] = ["play/index.html", "embed/index.html", "lab/index.html"];
 
-/// Every page that is read, by its path in the site.
+/// Returns the path of every static page in the site.
 fn pages() -> Result<Vec<String>> {
     let dist = site::dist(&root()?);
-    let files = files(&dist)?.into_iter().filter(|file| file.extension().is_some_and(|ending| ending == "html"));
+    let files = files(&dist)?.into_iter().filter(|file| file.extension().is_some_and(|extension| extension == "html"));
     let paths = files.map(|file| Ok(file.strip_prefix(&dist)?.to_string_lossy().replace('\\', "/")));
     let paths: Vec<_> = paths.collect::<Result<_>>()?;
     Ok(paths.into_iter().filter(|path| !PROGRAMS.contains(&path.as_str()) && !path.starts_with(site::SHOTS)).collect())
 }
 
-/// The first page of each kind: of a folder, and of what its files' names begin with.
+/// Returns the first page for each combination of folder and file name prefix.
 fn one_of_each_kind(pages: &[String]) -> Vec<&String> {
     let mut kinds = BTreeMap::new();
     for page in pages {
@@ -33,17 +33,19 @@ fn one_of_each_kind(pages: &[String]) -> Vec<&String> {
     kinds.into_values().collect()
 }
 
-/// What a reader finds on a page.
+/// A summary of the visible content of a page.
 #[derive(Debug, Deserialize)]
-struct Seen {
+/*>>PageSummary*/ struct Seen {
     heading: String,
+    /// Number of letters and digits in the main content.
     letters: usize,
-    /// Buttons and fields that a script would have to answer.
+    /// Visible buttons and fields, which would do nothing without JavaScript.
     idle: Vec<String>,
+    /// Horizontal overflow in pixels.
     wider: i32,
 }
 
-const SEEN: &str = r#"
+/*>>SUMMARISE_PAGE*/ const SEEN: &str = r#"
 const seen = (selector) => [...document.querySelectorAll(selector)].filter((one) => one.checkVisibility({ visibilityProperty: true }));
 return {
   heading: seen("h1")[0]?.innerText ?? "",
@@ -62,12 +64,12 @@ async fn every_page_reads_without_a_script() -> Result<()> {
         ensure!(pages.len() > 150, "the site has {} pages", pages.len());
         for path in few(12, &pages) {
             page.client.goto(&format!("{}{path}", page.address)).await?;
-            let seen: Seen = page.ask(SEEN, Vec::new()).await?;
-            // The pages that only lead to a language have little to say.
-            let doors = ["scenarios", "learn", "reference", "manual", "embed/guide"];
-            let least = if doors.iter().any(|door| *path == format!("{door}/index.html")) { 15 } else { 200 };
-            let good = !seen.heading.is_empty() && seen.letters >= least && seen.idle.is_empty() && seen.wider <= 0;
-            ensure!(good, "{path}: {seen:?}");
+            let summary: Seen = page.ask(SEEN, Vec::new()).await?;
+            // Pages that only offer a choice of language have little text.
+            let sections = ["scenarios", "learn", "reference", "manual", "embed/guide"];
+            let min_letters = if sections.iter().any(|section| *path == format!("{section}/index.html")) { 15 } else { 200 };
+            let is_readable = !summary.heading.is_empty() && summary.letters >= min_letters && summary.idle.is_empty() && summary.wider <= 0;
+            ensure!(is_readable, "{path}: {summary:?}");
         }
         Ok(())
     })
@@ -86,11 +88,11 @@ async fn axe_finds_nothing_on_any_kind_of_page_in_dark() -> Result<()> {
     nothing_is_found("axe_on_pages_in_dark", "dark").await
 }
 
-async fn nothing_is_found(name: &str, theme: &str) -> Result<()> {
+/*>>check_pages*/ async fn nothing_is_found(name: &str, theme: &str) -> Result<()> {
     let Some(axe) = axe()? else { return Ok(()) };
     visit(name, async |page| {
-        let wishes = [("prefers-color-scheme", theme), ("prefers-reduced-motion", "reduce")];
-        let features: Vec<_> = wishes.iter().map(|(name, value)| json!({ "name": name, "value": value })).collect();
+        let preferences = [("prefers-color-scheme", theme), ("prefers-reduced-motion", "reduce")];
+        let features: Vec<_> = preferences.iter().map(|(name, value)| json!({ "name": name, "value": value })).collect();
         page.chromium("Emulation.setEmulatedMedia", json!({ "features": features })).await?;
         let pages = pages()?;
         for path in few(5, one_of_each_kind(&pages)) {
@@ -112,6 +114,6 @@ async fn nothing_is_found(name: &str, theme: &str) -> Result<()> {
 
 async fn open(page: &Page, path: &str) -> Result<()> {
     page.load(path).await?;
-    let all = "document.querySelectorAll('details').forEach((one) => (one.open = true))";
-    page.client.execute(all, Vec::new()).await.map(drop).map_err(Into::into)
+    let expand_details = "document.querySelectorAll('details').forEach((one) => (one.open = true))";
+    page.client.execute(expand_details, Vec::new()).await.map(drop).map_err(Into::into)
 }

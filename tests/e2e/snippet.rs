@@ -1,4 +1,4 @@
-//! The dialog that puts a run into another page: what it writes runs there, degrades, and works without a network.
+//! Tests of the embed dialog: its output runs in another page, degrades gracefully, and works offline.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::{Locator, key::Key};
@@ -13,29 +13,29 @@ use crate::{
     harness::{Page, scratch, visit, visit_under},
 };
 
-/// A run that was changed by hand, at a moment, as a link; and its fingerprints there and later.
+/// Returns a link to a run with a manual crash, and the run's fingerprints at the linked time and at `LATER`.
 fn run() -> Result<(String, [String; 2])> {
     let scenario = switchyard::builtin::scenario("leader-crash").context("it comes with the program")?;
     let mut session = Session::new(scenario)?;
     session.seek(Time(2_000_000));
     session.act(Input::Crash("w1".to_owned())).map_err(|refused| anyhow::anyhow!(refused.0))?;
     session.seek(Time(4_000_000));
-    let at = session.fingerprint();
-    let run = link::encode(session.scenario(), session.inputs(), session.now(), Some(at.value()));
+    let start_fingerprint = session.fingerprint();
+    let run = link::encode(session.scenario(), session.inputs(), session.now(), Some(start_fingerprint.value()));
     session.seek(LATER);
-    Ok((run, [at.to_string(), session.fingerprint().to_string()]))
+    Ok((run, [start_fingerprint.to_string(), session.fingerprint().to_string()]))
 }
 
 const LATER: Time = Time(7_000_000);
 
-/// Opens the dialog, and waits for its picture.
+/// Opens the embed dialog and waits for its preview.
 async fn dialog(page: &Page) -> Result<()> {
     page.type_text("q").await?;
     page.find("embed-sheet").await?;
     drawn(page).await
 }
 
-async fn drawn(page: &Page) -> Result<()> {
+/*>>wait_for_preview*/ async fn drawn(page: &Page) -> Result<()> {
     let busy = "return document.querySelector('[data-testid=embed-preview]').getAttribute('aria-busy') === 'false'
         && !!document.querySelector('[data-testid=embed-preview] > *')";
     page.until("the picture", async || Ok(page.ask::<bool>(busy, vec![]).await?.then_some(()))).await
@@ -48,26 +48,26 @@ async fn snippet(page: &Page) -> Result<String> {
 #[tokio::test]
 async fn a_snippet_out_of_the_dialog_runs_in_a_page_of_another_origin() -> Result<()> {
     visit("a_snippet_out_of_the_dialog_runs", async |page| {
-        let (run, [at, later]) = run()?;
+        let (run, [start_fingerprint, later_fingerprint]) = run()?;
         page.open(&format!("#{run}")).await?;
         dialog(page).await?;
         page.choose("embed-panel", "lanes").await?;
         page.choose("embed-theme", "dark").await?;
         drawn(page).await?;
-        // A live preview of just that, on our own site.
+        // The dialog offers a live preview with the same options, served from this site.
         page.click("embed-run").await?;
         let frame = page.client.find(Locator::Css("[data-testid=embed-preview] iframe")).await?;
         frame.enter_frame().await?;
         page.until("the preview", async || page.text("outside").await).await?;
         ensure!(page.ask::<bool>("return document.documentElement.dataset.theme === 'dark'", vec![]).await?);
         page.client.clone().enter_parent_frame().await?;
-        // What the dialog tells of sizes is so.
+        // The sizes that the dialog displays are correct.
         let text = snippet(page).await?;
         page.says("embed-length", &[&text.chars().count().to_string()]).await?;
         let script = fs::metadata(xtask::site::dist(&crate::harness::root()?).join("embed.js"))?.len() as f64;
         let before = page.says("embed-before", &["kB"]).await?;
-        let told: f64 = before.trim_end_matches(" kB").parse()?;
-        ensure!(told > 1.0 && told * 1e3 < script, "{before} of {script}");
+        let displayed_kb: f64 = before.trim_end_matches(" kB").parse()?;
+        ensure!(displayed_kb > 1.0 && displayed_kb * 1e3 < script, "{before} of {script}");
 
         let permissions = json!({ "permissions": ["clipboardReadWrite", "clipboardSanitizedWrite"] });
         page.chromium("Browser.grantPermissions", permissions).await?;
@@ -90,9 +90,9 @@ async fn a_snippet_out_of_the_dialog_runs_in_a_page_of_another_origin() -> Resul
         // A click on the picture starts the figure, and does not follow its link.
         page.client.find(Locator::Css("[data-switchyard] img")).await?.click().await?;
         let state = figure(page, "state()").await?["value"].take();
-        ensure!(state["fingerprint"] == json!(at) && state["playing"] == json!(false), "{state}");
+        ensure!(state["fingerprint"] == json!(start_fingerprint) && state["playing"] == json!(false), "{state}");
         let state = figure(page, "seek('7s')").await?["value"].take();
-        ensure!(state["fingerprint"] == json!(later), "{state}");
+        ensure!(state["fingerprint"] == json!(later_fingerprint), "{state}");
         ensure!(!page.ask::<bool>("return document.querySelector('[data-switchyard] img').checkVisibility()", vec![]).await?);
         Ok(())
     })
@@ -105,21 +105,21 @@ async fn a_snippet_degrades_to_a_frame_and_to_a_picture() -> Result<()> {
     visit("a_snippet_degrades", async |page| {
         page.open(&format!("#{}", run()?.0)).await?;
         dialog(page).await?;
-        // The picture in the snippet, so that nothing lies beside the page.
+        // Inline the picture, so that the host page needs no other file.
         page.choose("embed-picture", "inline").await?;
         let text = snippet(page).await?;
-        let pictured = "const image = document.querySelector('[data-switchyard] img');
+        let has_picture = "const image = document.querySelector('[data-switchyard] img');
             return image.checkVisibility() && image.naturalWidth === 960 && image.alt.length > 3";
         let embedded =
             "return performance.getEntriesByType('resource').filter((entry) => entry.name.includes('/embed/')).length";
-        let refused = |policy: &str| format!("<meta http-equiv=\"Content-Security-Policy\" content=\"{policy}\">");
+        let policy_tag = |policy: &str| format!("<meta http-equiv=\"Content-Security-Policy\" content=\"{policy}\">");
 
-        // Where our script is refused, there is the picture, and under it what opens the frame.
-        let host = Host::serve("degrades", &refused("script-src 'none'"), &text)?;
+        // If the embed script is blocked, the picture is shown, with a control below it that opens the iframe.
+        let host = Host::serve("degrades", &policy_tag("script-src 'none'"), &text)?;
         page.client.goto(&host.server.address()).await?;
-        ensure!(page.ask::<bool>(pictured, vec![]).await?, "no picture");
-        let led: String = page.ask("return document.querySelector('[data-switchyard] a').href", vec![]).await?;
-        ensure!(led.starts_with(&format!("{}play/#v2.", page.address)), "{led}");
+        ensure!(page.ask::<bool>(has_picture, vec![]).await?, "no picture");
+        let href: String = page.ask("return document.querySelector('[data-switchyard] a').href", vec![]).await?;
+        ensure!(href.starts_with(&format!("{}play/#v2.", page.address)), "{href}");
         sleep(Duration::from_millis(500)).await;
         ensure!(page.ask::<u32>(embedded, vec![]).await? == 0, "a closed frame was fetched");
         page.client.find(Locator::Css("summary")).await?.click().await?;
@@ -127,27 +127,27 @@ async fn a_snippet_degrades_to_a_frame_and_to_a_picture() -> Result<()> {
         page.until("the figure", async || Ok(page.text("time").await?.filter(|time| time == "0:04.000"))).await?;
         page.client.clone().enter_parent_frame().await?;
 
-        // Where frames are refused as well, the picture stays.
-        let host = Host::serve("degrades-more", &refused("script-src 'none'; frame-src 'none'"), &text)?;
+        // If iframes are blocked too, the picture stays.
+        let host = Host::serve("degrades-more", &policy_tag("script-src 'none'; frame-src 'none'"), &text)?;
         page.client.goto(&host.server.address()).await?;
         page.client.find(Locator::Css("summary")).await?.click().await?;
-        ensure!(page.ask::<bool>(pictured, vec![]).await?, "no picture");
+        ensure!(page.ask::<bool>(has_picture, vec![]).await?, "no picture");
 
-        // Where no scripts run at all, the frame says in words what it needs.
+        // If JavaScript is disabled, the iframe explains that it needs it.
         page.chromium("Emulation.setScriptExecutionDisabled", json!({ "value": true })).await?;
         let host = Host::serve("degrades-most", "", &text)?;
         page.client.goto(&host.server.address()).await?;
-        ensure!(page.ask::<bool>(pictured, vec![]).await?, "no picture");
+        ensure!(page.ask::<bool>(has_picture, vec![]).await?, "no picture");
         page.client.find(Locator::Css("summary")).await?.click().await?;
         page.client.find(Locator::Css("[data-switchyard] iframe")).await?.enter_frame().await?;
         page.until("the words", async || {
-            let words = "return document.querySelector('noscript')?.innerText.includes('JavaScript') ?? false";
-            Ok(page.ask::<bool>(words, vec![]).await?.then_some(()))
+            let has_notice = "return document.querySelector('noscript')?.innerText.includes('JavaScript') ?? false";
+            Ok(page.ask::<bool>(has_notice, vec![]).await?.then_some(()))
         })
         .await?;
         page.client.clone().enter_parent_frame().await?;
         page.chromium("Emulation.setScriptExecutionDisabled", json!({ "value": false })).await?;
-        // What the browser says of it is what was meant.
+        // The browser's console errors about the blocked content are expected.
         page.complaints().await.map(drop)
     })
     .await
@@ -157,7 +157,7 @@ async fn a_snippet_degrades_to_a_frame_and_to_a_picture() -> Result<()> {
 #[ignore = "with --all"]
 async fn a_figure_in_one_file_plays_without_a_network() -> Result<()> {
     visit("a_figure_in_one_file", async |page| {
-        let (run, [at, later]) = run()?;
+        let (run, [start_fingerprint, later_fingerprint]) = run()?;
         page.open(&format!("#{run}")).await?;
         dialog(page).await?;
         page.choose("embed-panel", "gantt").await?;
@@ -166,29 +166,29 @@ async fn a_figure_in_one_file_plays_without_a_network() -> Result<()> {
         let (name, media, _, text) = saved(page, "save-html").await?;
         ensure!(name == "switchyard-figure-0-04.000.html" && media.starts_with("text/html"), "{name} {media}");
         ensure!(!text.contains("data-interpreter>"), "a figure without a script carries the interpreter");
-        let told = page.text("save-html").await?.unwrap_or_default();
-        ensure!(told.contains("MB"), "{told}");
+        let label = page.text("save-html").await?.unwrap_or_default();
+        ensure!(label.contains("MB"), "{label}");
 
         let folder = scratch()?.join("one-file");
         fs::create_dir_all(&folder)?;
         fs::write(folder.join("figure.html"), &text)?;
-        // A page beside it, which asks it how things are: it answers any host page.
-        let ask = "<!doctype html><title>beside</title><link rel=icon href=data:,><iframe src=figure.html width=900 height=800></iframe><script>
+        // Add a host page that queries the figure's state. The figure answers any host.
+        let host_html = "<!doctype html><title>beside</title><link rel=icon href=data:,><iframe src=figure.html width=900 height=800></iframe><script>
             window.heard = []; addEventListener('message', (event) => heard.push(event.data));
             window.order = (what, text) => document.querySelector('iframe').contentWindow.postMessage({ switchyard: 1, id: 1, do: what, with: text }, '*');
             </script>";
-        fs::write(folder.join("beside.html"), ask)?;
+        fs::write(folder.join("beside.html"), host_html)?;
         let other = page.another().await?;
-        let none = json!({ "offline": true, "latency": 0, "downloadThroughput": 0, "uploadThroughput": 0 });
+        let offline = json!({ "offline": true, "latency": 0, "downloadThroughput": 0, "uploadThroughput": 0 });
         other.chromium("Network.enable", json!({})).await?;
-        other.chromium("Network.emulateNetworkConditions", none).await?;
+        other.chromium("Network.emulateNetworkConditions", offline).await?;
         let file = |name: &str| format!("file://{}", folder.join(name).display());
 
-        // By itself: it plays, and leads back to the site that it is from.
+        // Opened directly, the file plays and links back to the site that produced it.
         other.client.goto(&file("figure.html")).await?;
         other.until("the program", async || Ok(other.text("time").await?.filter(|time| time == "0:04.000"))).await?;
-        let led: String = other.ask("return document.querySelector('[data-testid=outside]').href", vec![]).await?;
-        ensure!(led.starts_with(&format!("{}play/", page.address)), "{led}");
+        let href: String = other.ask("return document.querySelector('[data-testid=outside]').href", vec![]).await?;
+        ensure!(href.starts_with(&format!("{}play/", page.address)), "{href}");
         ensure!(other.ask::<bool>("return !!document.querySelector('.gantt, .empty') && !!document.querySelector('.stage')", vec![]).await?);
         other.type_text("k").await?;
         other.until("time to pass", async || Ok(other.text("time").await?.filter(|time| time.as_str() > "0:04.500"))).await?;
@@ -197,24 +197,24 @@ async fn a_figure_in_one_file_plays_without_a_network() -> Result<()> {
 
         other.client.goto(&file("beside.html")).await?;
         other.until("the figure", async || Ok(other.ask::<bool>("return heard.some((data) => data.event === 'ready')", vec![]).await?.then_some(()))).await?;
-        for (order, with, fingerprint) in [("state", "", &at), ("seek", "7s", &later)] {
-            other.ask::<()>("heard.length = 0; order(arguments[0], arguments[1])", vec![json!(order), json!(with)]).await?;
+        for (command, argument, fingerprint) in [("state", "", &start_fingerprint), ("seek", "7s", &later_fingerprint)] {
+            other.ask::<()>("heard.length = 0; order(arguments[0], arguments[1])", vec![json!(command), json!(argument)]).await?;
             let state = other
                 .until("the answer", async || other.ask::<Option<String>>("return heard.find((data) => data.id === 1)?.state", vec![]).await)
                 .await?;
             let state: Value = serde_json::from_str(&state)?;
-            ensure!(state["fingerprint"] == json!(fingerprint), "{order}: {}", state["fingerprint"]);
+            ensure!(state["fingerprint"] == json!(fingerprint), "{command}: {}", state["fingerprint"]);
         }
         ensure!(other.complaints().await?.is_empty(), "{:?}", other.complaints().await?);
 
-        // Without scripts it is a picture and its words.
+        // The file falls back to a picture and its description when JavaScript is disabled.
         other.client.goto("about:blank").await?;
         other.chromium("Emulation.setScriptExecutionDisabled", json!({ "value": true })).await?;
         other.client.goto(&file("figure.html")).await?;
-        let (wide, words): (f64, String) = other
+        let (width, visible_text): (f64, String) = other
             .ask("const main = document.querySelector('main'); return [main.querySelector('img').naturalWidth, main.innerText]", vec![])
             .await?;
-        ensure!(wide == 960.0 && words.contains("n1"), "{wide} {words}");
+        ensure!(width == 960.0 && visible_text.contains("n1"), "{width} {visible_text}");
         Ok(fs::remove_dir_all(folder)?)
     })
     .await
@@ -244,7 +244,7 @@ async fn the_dialog_is_used_by_keys_alone() -> Result<()> {
             }
             stops.push(stop.id);
         }
-        let wanted = [
+        let expected = [
             "embed-form",
             "embed-panel",
             "embed-from",
@@ -255,7 +255,7 @@ async fn the_dialog_is_used_by_keys_alone() -> Result<()> {
             "embed-copy",
             "embed-snippet",
         ];
-        for id in wanted {
+        for id in expected {
             ensure!(stops.iter().any(|stop| stop == id), "the tab key does not come to {id}: {stops:?}");
         }
         page.press(&[Key::Escape]).await?;
@@ -269,7 +269,7 @@ async fn the_dialog_is_used_by_keys_alone() -> Result<()> {
 async fn where_wasm_is_forbidden_element_and_frame_show_a_still_picture_and_say_why() -> Result<()> {
     let name = "where_wasm_is_forbidden";
     visit_under(name, "s/", async |page| {
-        // As a host that sends a stricter policy than ours with our pages.
+        // Imitate a host that serves the site with a stricter Content Security Policy.
         let file = scratch()?.join(name).join("s/embed/index.html");
         let strict = fs::read_to_string(&file)?.replace(" 'wasm-unsafe-eval'", "");
         fs::write(file, strict)?;
@@ -291,16 +291,16 @@ async fn where_wasm_is_forbidden_element_and_frame_show_a_still_picture_and_say_
         ensure!(page.ask::<bool>("return document.getElementById('still').checkVisibility()", vec![]).await?);
 
         page.client.find(Locator::Css("#plain")).await?.enter_frame().await?;
-        let (words, picture): (String, String) = page
+        let (visible_text, picture): (String, String) = page
             .until("the picture", async || {
                 let found = "const box = document.getElementById('failed'); const image = box.querySelector('img');
                     return image?.naturalWidth > 400 && box.checkVisibility() ? [box.innerText, image.src] : null";
                 page.ask::<Option<(String, String)>>(found, vec![]).await
             })
             .await?;
-        ensure!(words.contains("WebAssembly") && picture.ends_with("/embed/stills/leader-crash.svg"), "{words} {picture}");
+        ensure!(visible_text.contains("WebAssembly") && picture.ends_with("/embed/stills/leader-crash.svg"), "{visible_text} {picture}");
         page.client.clone().enter_parent_frame().await?;
-        // What the browser says of it is what was meant.
+        // The browser's console errors about the blocked wasm are expected.
         page.complaints().await.map(drop)
     })
     .await

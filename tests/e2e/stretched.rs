@@ -1,5 +1,4 @@
-//! Longer words fit: with every string of the catalogue two fifths longer, in all sizes, nothing is cut off without a way to
-//! read it, nothing is outside of the window, and no two buttons lie on each other.
+//! Pseudo-localisation test. With every UI string 40 % longer, at every window size, no text is cut off without a way to read it, nothing is outside the window, and no buttons overlap.
 
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;
@@ -8,9 +7,10 @@ use crate::harness::{Page, few, visit};
 use crate::shots::eventful;
 
 const SIZES: [(u32, u32); 4] = [(1440, 900), (768, 1024), (390, 844), (320, 640)];
-/// Panels and sheets, by their keys.
+/// The names of the panel tabs to check.
 const PANELS: [&str; 6] = ["queues", "gantt", "metrics", "events", "lanes", "log"];
-const SHEETS: [&str; 5] = ["e", "?", "p", "b", "w"];
+/// The keyboard shortcuts of the dialogs to check.
+/*>>DIALOG_KEYS*/ const SHEETS: [&str; 5] = ["e", "?", "p", "b", "w"];
 
 #[tokio::test]
 #[ignore = "with --all"]
@@ -18,50 +18,50 @@ async fn words_that_are_two_fifths_longer_fit_everywhere() -> Result<()> {
     visit("stretched", async |page| {
         page.open("").await?;
         page.client.execute("localStorage.setItem('switchyard.lang', 'x-pseudo')", Vec::new()).await?;
-        let mut found = Vec::new();
+        let mut all_problems = Vec::new();
         for (width, height) in few(1, SIZES.into_iter().rev()) {
             page.size(width, height).await?;
             page.open(&format!("#{}", eventful()?)).await?;
-            walk(page, width, &mut found).await?;
+            walk(page, width, &mut all_problems).await?;
         }
-        ensure!(found.is_empty(), "{} places:\n{}", found.len(), found.join("\n"));
+        ensure!(all_problems.is_empty(), "{} places:\n{}", all_problems.len(), all_problems.join("\n"));
         Ok(())
     })
     .await
 }
 
-async fn walk(page: &Page, width: u32, found: &mut Vec<String>) -> Result<()> {
-    let mut see = async |what: &str| -> Result<()> {
+async fn walk(page: &Page, width: u32, all_problems: &mut Vec<String>) -> Result<()> {
+    let mut check = async |part: &str| -> Result<()> {
         let problems: Vec<String> = page.ask(CUT, Vec::new()).await?;
-        found.extend(problems.iter().map(|problem| format!("{width} px, {what}: {problem}")));
+        all_problems.extend(problems.iter().map(|problem| format!("{width} px, {part}: {problem}")));
         Ok(())
     };
     if width < 700 {
         page.click("tab-stage").await?;
-        see("the stage").await?;
+        check("the stage").await?;
         page.click("tab-details").await?;
-        see("details").await?;
+        check("details").await?;
     }
     for panel in PANELS {
         page.click(&format!("tab-{panel}")).await?;
-        see(panel).await?;
+        check(panel).await?;
     }
     for key in SHEETS {
         page.type_text(key).await?;
         page.until("a sheet", async || Ok(page.ask::<bool>(STYLESHEET, Vec::new()).await?.then_some(()))).await?;
-        see(&format!("the sheet of {key}")).await?;
+        check(&format!("the sheet of {key}")).await?;
         page.press(&[Key::Escape]).await?;
         page.until("no sheet", async || Ok((!page.ask::<bool>(STYLESHEET, Vec::new()).await?).then_some(()))).await?;
     }
     page.type_text("v").await?;
     for tab in ["race-lanes", "race-sweep"] {
         page.click(tab).await?;
-        see(tab).await?;
+        check(tab).await?;
     }
     page.click("close-race").await
 }
 
-const STYLESHEET: &str = "return document.querySelector('dialog[open], [role=dialog]') !== null";
+/*>>IS_DIALOG_OPEN*/ const STYLESHEET: &str = "return document.querySelector('dialog[open], [role=dialog]') !== null";
 
-/// Where a text of the catalogue, which has its accents, is not whole in sight.
-const CUT: &str = include_str!("stretched.js");
+/// Script that lists the pseudo-localised strings, recognised by their accents, that are not fully visible.
+/*>>FIND_CLIPPED_TEXT*/ const CUT: &str = include_str!("stretched.js");

@@ -17,8 +17,8 @@ use crate::{
 async fn a_paused_page_writes_and_paints_nothing() -> Result<()> {
     visit("a_paused_page_writes_and_paints_nothing", async |page| {
         page.open("").await?;
-        let sees = |passing: &Watched| passing.writes > 0 && passing.frames > 0;
-        page.until("the measure to see a page that plays", async || Ok(Some(watch(page, 300).await?).filter(sees)))
+        let is_active = |activity: &Watched| activity.writes > 0 && activity.frames > 0;
+        page.until("the measure to see a page that plays", async || Ok(Some(watch(page, 300).await?).filter(is_active)))
             .await?;
         page.play(false).await?;
         page.link().await?;
@@ -28,10 +28,10 @@ async fn a_paused_page_writes_and_paints_nothing() -> Result<()> {
         }
         // Two panels side by side.
         page.click("pin").await?;
-        for [beside, tab] in few(1, [["lanes", "gantt"], ["events", "metrics"], ["queues", "log"]]) {
-            page.choose("pinned", beside).await?;
+        for [pinned, tab] in few(1, [["lanes", "gantt"], ["events", "metrics"], ["queues", "log"]]) {
+            page.choose("pinned", pinned).await?;
             page.click(&format!("tab-{tab}")).await?;
-            stands_still(page, &format!("{tab} beside {beside}")).await?;
+            stands_still(page, &format!("{tab} beside {pinned}")).await?;
         }
         Ok(())
     })
@@ -46,24 +46,24 @@ async fn a_paused_map_of_workers_writes_and_paints_nothing() -> Result<()> {
         scenario = cost::scaled(&scenario, 1_000);
         page.open(&format!("#{}", link::encode(&scenario, &[], Time(2_000_000), None))).await?;
         page.find("field").await?;
-        let flying = "
+        let has_messages = "
             const swarm = document.getElementById('swarm');
             const copy = Object.assign(document.createElement('canvas'), { width: swarm.width, height: swarm.height });
             const pen = copy.getContext('2d', { willReadFrequently: true });
             pen.drawImage(swarm, 0, 0);
             const pixels = pen.getImageData(0, 0, copy.width, copy.height).data;
             return pixels.some((value) => value > 0);";
-        page.until("messages over the map", async || Ok(page.ask::<bool>(flying, vec![]).await?.then_some(()))).await?;
+        page.until("messages over the map", async || Ok(page.ask::<bool>(has_messages, vec![]).await?.then_some(()))).await?;
         stands_still(page, "a map").await
     })
     .await
 }
 
-/// The page is paused: nothing happens on it for two seconds, once it is done with what was asked last.
-async fn stands_still(page: &Page, what: &str) -> Result<()> {
-    page.until(what, async || Ok((watch(page, 200).await?.writes == 0).then_some(()))).await?;
-    let still = watch(page, 2_000).await?;
-    ensure!(still == Watched::default(), "the paused page with {what}: {still:?}");
+/// Checks that the paused page, once it has handled the last input, does nothing for two seconds.
+/*>>expect_idle*/ async fn stands_still(page: &Page, description: &str) -> Result<()> {
+    page.until(description, async || Ok((watch(page, 200).await?.writes == 0).then_some(()))).await?;
+    let activity = watch(page, 2_000).await?;
+    ensure!(activity == Watched::default(), "the paused page with {description}: {activity:?}");
     Ok(())
 }
 
@@ -83,13 +83,13 @@ async fn acting_in_the_past_keeps_the_old_future() -> Result<()> {
         page.says("branches", &["First run", "Branch 2"]).await?;
         until_health(page, "crashed").await?;
 
-        // The new future is another one.
+        // The new branch differs from the old one.
         page.press(&[Key::Escape]).await?;
         page.press_with_shift(Key::Right).await?;
         let new_end = until_time(page, &old_end.time).await?;
         ensure!(new_end != old_end, "the crash changed nothing");
 
-        // The old one is still there, and so is the new one.
+        // Both branches remain available.
         page.choose("branches", "0").await?;
         until_health(page, "up").await?;
         let old_again = until_time(page, &old_end.time).await?;
@@ -104,7 +104,7 @@ async fn acting_in_the_past_keeps_the_old_future() -> Result<()> {
 }
 
 #[tokio::test]
-async fn the_keyboard_drives_the_transport_and_the_focus_is_seen() -> Result<()> {
+async fn keyboard_controls_playback_and_the_focus_is_visible() -> Result<()> {
     visit("the_keyboard_drives_the_transport", async |page| {
         page.open("").await?;
         for playing in [false, true, false] {
@@ -112,16 +112,16 @@ async fn the_keyboard_drives_the_transport_and_the_focus_is_seen() -> Result<()>
             page.until("space", async || Ok((page.moment().await?.playing == playing).then_some(()))).await?;
         }
 
-        // An event on, an event back.
-        let here = hash(page).await?;
+        // Step one event forward and one back.
+        let initial = hash(page).await?;
         page.press(&[Key::Right]).await?;
-        let next = page.until("a step", async || Ok(Some(hash(page).await?).filter(|hash| *hash != here))).await?;
+        let next = page.until("a step", async || Ok(Some(hash(page).await?).filter(|hash| *hash != initial))).await?;
         page.press(&[Key::Left]).await?;
-        page.until("a step back", async || Ok((hash(page).await? == here).then_some(()))).await?;
+        page.until("a step back", async || Ok((hash(page).await? == initial).then_some(()))).await?;
         page.press(&[Key::Right]).await?;
         page.until("the same step", async || Ok((hash(page).await? == next).then_some(()))).await?;
 
-        // To both ends, and in jumps.
+        // Seek to both ends of the timeline, and move by jumps.
         let end = page.moment().await?;
         page.press(&[Key::Home]).await?;
         let start = until_time(page, "0:00.000").await?;
@@ -143,19 +143,18 @@ async fn the_keyboard_drives_the_transport_and_the_focus_is_seen() -> Result<()>
     .await
 }
 
-/// Walks through the whole page by tab: everything on the way shows that it has the focus, and the transport's controls
-/// are on the way.
-async fn focus_is_seen(page: &Page) -> Result<()> {
-    let mut met = Vec::new();
+/// Tabs through the whole page, and checks that every tab stop shows its focus and that the playback controls are among them.
+/*>>check_focus_indicators*/ async fn focus_is_seen(page: &Page) -> Result<()> {
+    let mut visited = Vec::new();
     for _ in 0..120 {
         page.press(&[Key::Tab]).await?;
         let focus: Option<Focus> = page.ask(FOCUS, Vec::new()).await?;
         let Some(focus) = focus else { break };
         ensure!(focus.seen, "the focus on {:?} is not visible", focus.name);
-        met.push(focus.name);
+        visited.push(focus.name);
     }
-    for wanted in ["start", "step-back", "play", "step", "end", "Speed", "scrubber"] {
-        ensure!(met.iter().any(|name| name == wanted), "tab does not lead to {wanted}: {met:?}");
+    for expected in ["start", "step-back", "play", "step", "end", "Speed", "scrubber"] {
+        ensure!(visited.iter().any(|name| name == expected), "tab does not lead to {expected}: {visited:?}");
     }
     Ok(())
 }
@@ -166,7 +165,7 @@ struct Focus {
     seen: bool,
 }
 
-/// A file input is hidden and shows its focus on its label.
+/// Script that returns the focused element's name and whether its focus is visible. A hidden file input shows its focus on its label.
 const FOCUS: &str = r#"
 const element = document.activeElement;
 if (!element || element === document.body) return null;
@@ -179,12 +178,12 @@ const shown = element.classList.contains("unseen") ? element.parentElement : ele
 return { name: element.dataset.testid ?? element.ariaLabel ?? element.outerHTML.slice(0, 200),
   seen: element.matches(":focus-visible") && marked(shown) && box.width > 0 && box.height > 0 };"#;
 
-/// What happened on the page while it was watched.
+/// Counts of the page's rendering activity during an observation period.
 #[derive(Debug, Default, PartialEq, Deserialize)]
-struct Watched {
-    /// Changes of the document.
+/*>>Activity*/ struct Watched {
+    /// Number of DOM mutations.
     writes: u32,
-    /// Animation frames asked for.
+    /// Number of animation frames requested.
     frames: u32,
     /// Calls that draw on a canvas.
     drawings: u32,
@@ -217,21 +216,21 @@ const WATCH: &str = "
       done(seen);
     }, length)";
 
-/// The trace's hash at the moment that is shown.
+/// Returns the trace's fingerprint at the displayed time.
 async fn hash(page: &Page) -> Result<u64> {
     Ok(page.link().await?.fingerprint.unwrap_or_default())
 }
 
 async fn until_time(page: &Page, time: &str) -> Result<Moment> {
-    page.until(time, async || Ok(Some(page.moment().await?).filter(|moment| moment.time == time))).await
+    page.until(time, async || Ok(Some(page.moment().await?).filter(|snapshot| snapshot.time == time))).await
 }
 
 async fn until_later(page: &Page, old: &Moment) -> Result<Moment> {
-    let later = async || Ok(Some(page.moment().await?).filter(|moment| moment.seconds() > old.seconds()));
+    let later = async || Ok(Some(page.moment().await?).filter(|snapshot| snapshot.seconds() > old.seconds()));
     page.until("a later time", later).await
 }
 
-/// Waits for the health of the first worker.
+/// Waits until worker `w1` has the given `health`.
 async fn until_health(page: &Page, health: &str) -> Result<()> {
     page.until(health, async || Ok((page.moment().await?.worker("w1")?.health == health).then_some(()))).await
 }

@@ -1,4 +1,4 @@
-//! The playground as trunk makes it of `static/index.html`, for those who use it instead of `cargo xtask`.
+//! Tests that Trunk can build the playground from `static/index.html`, as an alternative to `cargo xtask`.
 
 use std::{env, fs, net::TcpStream, process::Command, time::Duration};
 
@@ -15,10 +15,10 @@ use crate::{
     leader::leader,
 };
 
-/// `trunk serve` listens when it has built once.
-const BUILDING: Duration = Duration::from_secs(1_200);
+/// Timeout for `trunk serve`, which only starts listening after its first build.
+/*>>BUILD_TIMEOUT*/ const BUILDING: Duration = Duration::from_secs(1_200);
 
-/// One test, as both commands compile into the same folder.
+/// Both commands are covered by one test, because they compile into the same folder.
 #[tokio::test]
 #[ignore = "with --all"]
 async fn the_page_starts_when_trunk_builds_it_and_when_trunk_serves_it() -> Result<()> {
@@ -32,18 +32,18 @@ async fn the_page_starts_when_trunk_builds_it_and_when_trunk_serves_it() -> Resu
         tools.join("wasm-bindgen").with_extension(env::consts::EXE_EXTENSION),
     )?;
     let path = env::join_paths([tools].into_iter().chain(env::split_paths(&env::var_os("PATH").unwrap_or_default())))?;
-    let trunk = |verb: &str| {
+    let trunk = |subcommand: &str| {
         let mut command = Command::new(&program);
-        command.current_dir(&root).env("PATH", &path).args([verb, "--skip-version-check", "--dist"]).arg(&dist);
+        command.current_dir(&root).env("PATH", &path).args([subcommand, "--skip-version-check", "--dist"]).arg(&dist);
         command
     };
     run(&mut trunk("build"))?;
     let server = Server::start(&dist, 0)?;
     visit_at("trunk_build", server.address(), async |page| {
         starts(page).await?;
-        // Only trunk's server fills in the nonce. Unfilled it is no source, and allows nothing.
-        let said = page.complaints().await?;
-        ensure!(said.iter().all(|line| line.contains("{{NONCE}}")), "{said:?}");
+        // Only Trunk's server fills in the CSP nonce. The unfilled placeholder is an invalid source and allows nothing.
+        let console_errors = page.complaints().await?;
+        ensure!(console_errors.iter().all(|line| line.contains("{{NONCE}}")), "{console_errors:?}");
         Ok(())
     })
     .await?;

@@ -18,12 +18,12 @@ async fn policies_and_parameters_change_while_the_run_goes_on() -> Result<()> {
         page.says("gateway", &["Random", "Round robin"]).await?;
         ensure!(page.moment().await?.playing, "a change of policy stopped time");
 
-        // A slice is over after the quantum, whatever that is.
+        // Round robin preempts a task after the quantum, whatever its length.
         page.event(" is preempted on ").await?;
         page.fill("queue-policy-quantum", "150ms").await?;
-        // What is typed stays while the panels are drawn anew.
-        let typed = page.moment().await?.count("arrived")?;
-        page.until("more tasks", async || Ok((page.moment().await?.count("arrived")? > typed).then_some(()))).await?;
+        // The typed text must survive re-rendering of the panels.
+        let arrived_before = page.moment().await?.count("arrived")?;
+        page.until("more tasks", async || Ok((page.moment().await?.count("arrived")? > arrived_before).then_some(()))).await?;
         page.press(&[Key::Tab]).await?;
         let changed = "The policy is now Round robin";
         page.until("the other quantum", async || Ok((page.events(changed).await?.len() > 1).then_some(()))).await?;
@@ -41,7 +41,7 @@ async fn policies_and_parameters_change_while_the_run_goes_on() -> Result<()> {
         let quantum = queue.values().duration(0);
         ensure!(quantum.0 == 150_000, "the quantum is {quantum}");
 
-        // What a parameter does not take is put back.
+        // An invalid parameter value is reverted.
         page.fill("queue-policy-quantum", "-3s").await?;
         page.press(&[Key::Tab]).await?;
         let field = page.find("queue-policy-quantum").await?;
@@ -69,13 +69,13 @@ async fn tasks_are_submitted_and_workers_come_and_go() -> Result<()> {
 
         let count = before.workers.len();
         page.click("add-worker").await?;
-        let newcomer = format!("w{}", count + 1);
-        health(page, &newcomer, "up").await?;
-        page.event(&format!("{newcomer} joins")).await?;
+        let new_worker = format!("w{}", count + 1);
+        health(page, &new_worker, "up").await?;
+        page.event(&format!("{new_worker} joins")).await?;
 
-        page.click(&format!("worker-{newcomer}")).await?;
-        page.says("inspector", &[&newcomer]).await?;
-        for (verb, wanted, told) in [
+        page.click(&format!("worker-{new_worker}")).await?;
+        page.says("inspector", &[&new_worker]).await?;
+        for (action, expected, event_text) in [
             ("slow", "slow", "now works at 0.5"),
             ("full-speed", "up", "now works at 1"),
             ("freeze", "paused", "is paused"),
@@ -83,28 +83,28 @@ async fn tasks_are_submitted_and_workers_come_and_go() -> Result<()> {
             ("crash", "crashed", "crashes"),
             ("restart", "up", "has restarted, without tasks"),
         ] {
-            page.click(verb).await?;
-            health(page, &newcomer, wanted).await?;
-            page.event(&format!("{newcomer} {told}")).await?;
+            page.click(action).await?;
+            health(page, &new_worker, expected).await?;
+            page.event(&format!("{new_worker} {event_text}")).await?;
         }
 
-        // It gets work, then it is taken away, and its work goes elsewhere.
+        // Remove the worker after it has started a task, which then has to move elsewhere.
         page.play(true).await?;
-        page.event(&format!("begins on {newcomer}")).await?;
+        page.event(&format!("begins on {new_worker}")).await?;
         page.click("remove").await?;
-        page.event(&format!("{newcomer} is taken out of service")).await?;
+        page.event(&format!("{new_worker} is taken out of service")).await?;
         page.until("the card to go", async || {
-            Ok(page.moment().await?.workers.iter().all(|worker| worker.name != newcomer).then_some(()))
+            Ok(page.moment().await?.workers.iter().all(|worker| worker.name != new_worker).then_some(()))
         })
         .await
     })
     .await
 }
 
-async fn health(page: &Page, worker: &str, wanted: &str) -> Result<()> {
-    page.until(&format!("{worker} to be {wanted}"), async || {
-        let moment = page.moment().await?;
-        Ok(moment.workers.iter().any(|card| card.name == worker && card.health == wanted).then_some(()))
+/*>>wait_for_health*/ async fn health(page: &Page, worker: &str, expected: &str) -> Result<()> {
+    page.until(&format!("{worker} to be {expected}"), async || {
+        let snapshot = page.moment().await?;
+        Ok(snapshot.workers.iter().any(|card| card.name == worker && card.health == expected).then_some(()))
     })
     .await
 }

@@ -1,4 +1,4 @@
-//! Linked views of one moment: what is selected in one is selected in all, and why it happened leads back to an input.
+//! Tests of the linked views: a selection in one view applies to all, and an event's chain of causes leads back to an input.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
@@ -8,16 +8,16 @@ use switchyard::{builtin, clock::Time, link};
 
 use crate::harness::{Page, visit};
 
-/// A link to a moment of a built-in scenario.
-fn moment(key: &str, at: u64) -> Result<String> {
+/// Returns the URL fragment for the built-in scenario `key` at `at` microseconds.
+/*>>fragment_at*/ fn moment(key: &str, at: u64) -> Result<String> {
     let scenario = builtin::scenario(key).context("a built-in scenario")?;
     Ok(format!("#{}", link::encode(&scenario, &[], Time(at), None)))
 }
 
-/// Marks about something, as they look.
+/// Counts of the elements that represent one task, node or event.
 #[derive(Debug, Deserialize)]
 struct Marks {
-    /// Those that are marked as selected.
+    /// Number of elements that are styled as selected.
     marked: usize,
     all: usize,
 }
@@ -32,40 +32,40 @@ const looks = (one) => {
 };
 return { all: found.length, marked: found.filter(looks).length };"#;
 
-/// Waits until there are marks about this, and checks that all of them look selected, or none.
-async fn check_marks(page: &Page, place: &str, word: &str, selected: bool) -> Result<()> {
-    let what = format!("{word} to be {} in {place}", if selected { "selected" } else { "as others" });
-    let look = async || {
-        let marks: Marks = page.ask(MARKS, vec![json!(word), json!(place)]).await?;
+/// Waits until `container` has elements with `token` in their `data-about` attribute, and either all or none of them look `selected`.
+async fn check_marks(page: &Page, container: &str, token: &str, selected: bool) -> Result<()> {
+    let description = format!("{token} to be {} in {container}", if selected { "selected" } else { "as others" });
+    let poll = async || {
+        let marks: Marks = page.ask(MARKS, vec![json!(token), json!(container)]).await?;
         Ok((marks.all > 0 && marks.marked == if selected { marks.all } else { 0 }).then_some(()))
     };
-    let waited = page.until(&what, look).await;
+    let waited = page.until(&description, poll).await;
     match waited {
         Ok(()) => Ok(()),
         Err(error) => {
-            let marks: Marks = page.ask(MARKS, vec![json!(word), json!(place)]).await?;
+            let marks: Marks = page.ask(MARKS, vec![json!(token), json!(container)]).await?;
             Err(error.context(format!("{marks:?}")))
         }
     }
 }
 
-/// The word about a task among those of an attribute.
-fn task_word(words: &str) -> Result<String> {
-    let word = words.split(' ').find(|word| word.starts_with("task-"));
-    Ok(word.with_context(|| format!("a task among {words}"))?.to_owned())
+/// Returns the `task-…` token of a `data-about` attribute.
+/*>>task_token*/ fn task_word(tokens: &str) -> Result<String> {
+    let token = tokens.split(' ').find(|token| token.starts_with("task-"));
+    Ok(token.with_context(|| format!("a task among {tokens}"))?.to_owned())
 }
 
 #[tokio::test]
-async fn what_is_selected_in_one_view_is_selected_in_all() -> Result<()> {
+async fn selection_in_one_view_applies_to_all() -> Result<()> {
     visit("what_is_selected_in_one_view_is_selected_in_all", async |page| {
         page.open(&moment("playground", 12_000_000)?).await?;
         page.play(false).await?;
 
-        // A task that waits, on the stage: in its queue, in the events, in the log.
-        let words = page.attribute(".stage [data-testid=slot]", "data-about").await?.context("a task waits")?;
-        let task = task_word(&words)?;
+        // A waiting task selected in the cluster view is also selected in its queue, the events and the log.
+        let tokens = page.attribute(".stage [data-testid=slot]", "data-about").await?.context("a task waits")?;
+        let task = task_word(&tokens)?;
         check_marks(page, ".stage", &task, false).await?;
-        page.press_on(&format!(".stage [data-testid=slot][data-about='{words}']")).await?;
+        page.press_on(&format!(".stage [data-testid=slot][data-about='{tokens}']")).await?;
         check_marks(page, ".stage", &task, true).await?;
         page.click("tab-queues").await?;
         check_marks(page, ".queues", &task, true).await?;
@@ -74,33 +74,33 @@ async fn what_is_selected_in_one_view_is_selected_in_all() -> Result<()> {
         page.click("tab-events").await?;
         page.choose("event-place", "selected").await?;
         check_marks(page, ".event-list", &task, true).await?;
-        let told: Vec<String> =
+        let event_tokens: Vec<String> =
             page.ask("return [...document.querySelectorAll('.event')].map((one) => one.dataset.about)", vec![]).await?;
-        ensure!(told.iter().all(|words| words.split(' ').any(|word| word == task)), "{told:?} is not all about {task}");
+        ensure!(event_tokens.iter().all(|tokens| tokens.split(' ').any(|token| token == task)), "{event_tokens:?} is not all about {task}");
 
-        // A bar of the Gantt chart: its event, and its task on the stage and in the lanes.
+        // Selecting a Gantt bar selects its task and its event.
         page.click("tab-gantt").await?;
         let bar = "const on = new Set([...document.querySelectorAll('.stage [data-testid=run]')].map((run) => run.dataset.about));
             return [...document.querySelectorAll('.span')].map((bar) => bar.dataset.about)
               .find((words) => words.split(' ').some((word) => on.has(word)));";
         // The chart has its bars once it is laid out.
-        let words: String = page.until("the bar of a running task", async || page.ask(bar, vec![]).await).await?;
-        let running = task_word(&words)?;
+        let tokens: String = page.until("the bar of a running task", async || page.ask(bar, vec![]).await).await?;
+        let running = task_word(&tokens)?;
         check_marks(page, ".stage", &task, true).await?;
-        page.press_on(&format!(".span[data-about='{words}']")).await?;
+        page.press_on(&format!(".span[data-about='{tokens}']")).await?;
         check_marks(page, ".gantt", &running, true).await?;
-        let event = words.split(' ').find(|word| word.starts_with("event-")).context("a bar has its event")?.to_owned();
+        let event = tokens.split(' ').find(|token| token.starts_with("event-")).context("a bar has its event")?.to_owned();
         page.click("tab-events").await?;
         page.choose("event-place", "selected").await?;
         check_marks(page, ".event-list", &event, true).await?;
 
         // An entry of the log.
         page.click("tab-log").await?;
-        let words = page.attribute(".log .cell[data-about^=task]", "data-about").await?.context("entries about tasks")?;
-        page.press_on(&format!(".log .cell[data-about='{words}']")).await?;
-        check_marks(page, ".log", &task_word(&words)?, true).await?;
+        let tokens = page.attribute(".log .cell[data-about^=task]", "data-about").await?.context("entries about tasks")?;
+        page.press_on(&format!(".log .cell[data-about='{tokens}']")).await?;
+        check_marks(page, ".log", &task_word(&tokens)?, true).await?;
 
-        // A control node, in terms and lanes; a worker, in queues and the names of bars.
+        // A control node is selected in the terms panel and the space-time diagram, and a worker in that diagram and the queues.
         page.click("control-n2").await?;
         page.click("tab-terms").await?;
         check_marks(page, ".lanes", "control-1", true).await?;
@@ -117,7 +117,7 @@ async fn what_is_selected_in_one_view_is_selected_in_all() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn what_the_pointer_rests_on_says_why() -> Result<()> {
+async fn hovering_over_a_task_shows_an_explanation() -> Result<()> {
     visit("what_the_pointer_rests_on_says_why", async |page| {
         page.open(&moment("playground", 12_000_000)?).await?;
         page.play(false).await?;
@@ -135,7 +135,7 @@ async fn what_the_pointer_rests_on_says_why() -> Result<()> {
     .await
 }
 
-/// The causes that the inspector lists, as it shows them.
+/// Returns the texts of the causes that the inspector lists.
 async fn causes(page: &Page) -> Result<Vec<String>> {
     page.ask(
         "return [...document.querySelectorAll('[data-testid=cause] button')].map((one) => one.textContent)",
@@ -153,20 +153,20 @@ async fn a_placed_task_leads_back_to_its_arrival() -> Result<()> {
         let placed = page.event("is assigned to").await?;
         let task = placed.split(' ').next().context("it begins with the task")?.to_owned();
         page.press_on(".event:not(.future):last-child button").await?;
-        let said = page.says("why-chain", &["was assigned to", "Least connections", "chosen"]).await?;
-        ensure!(said.contains("From the workload"), "{said}");
+        let explanation = page.says("why-chain", &["was assigned to", "Least connections", "chosen"]).await?;
+        ensure!(explanation.contains("From the workload"), "{explanation}");
         ensure!(page.attribute("[data-testid=origin]", "data-origin").await?.as_deref() == Some("workload"));
         let links = causes(page).await?;
         ensure!(links.len() >= 4 && links[0].contains("is recorded in the ledger"), "{links:?}");
         let first = links.last().context("a first cause")?;
         ensure!(first.contains(&format!("{task} arrives")), "{links:?} of {placed}");
 
-        // To the first cause and back: the question stays.
-        let here = page.moment().await?;
+        // Jumping to the first cause keeps the same chain of causes on display.
+        let before = page.moment().await?;
         let script = "const all = document.querySelectorAll('[data-testid=cause] button'); all[all.length - 1].click()";
         page.ask::<Option<bool>>(script, vec![]).await?;
-        let there = page.until("the arrival", async || Ok(Some(page.moment().await?).filter(|at| *at != here))).await?;
-        ensure!(first.starts_with(&there.time), "{first} is not at {}", there.time);
+        let after = page.until("the arrival", async || Ok(Some(page.moment().await?).filter(|at| *at != before))).await?;
+        ensure!(first.starts_with(&after.time), "{first} is not at {}", after.time);
         ensure!(causes(page).await? == links, "another question: {:?}", causes(page).await?);
         page.says("why-chain", &["was assigned to"]).await.map(drop)
     })
@@ -181,11 +181,11 @@ async fn a_lost_vote_leads_back_to_the_script() -> Result<()> {
         page.play(false).await?;
         page.event("the connection is cut").await?;
         page.press_on(".event:not(.future) button").await?;
-        let said = page.says("why-chain", &["blocked by", "From the scenario's script"]).await?;
-        ensure!(said.to_lowercase().contains("vote"), "{said}");
+        let explanation = page.says("why-chain", &["blocked by", "From the scenario's script"]).await?;
+        ensure!(explanation.to_lowercase().contains("vote"), "{explanation}");
         ensure!(page.attribute("[data-testid=origin]", "data-origin").await?.as_deref() == Some("script"));
 
-        // Who did not get a vote, and why not; back to who made it stand for election.
+        // A refused vote leads back to the input that started the election.
         page.event("refuses").await?;
         page.press_on(".event:not(.future) button").await?;
         let links =
@@ -214,16 +214,16 @@ async fn lanes_are_painted_and_reached_by_keyboard() -> Result<()> {
         page.until("a picture", async || Ok((page.ask::<usize>(painted, vec![]).await? > 30).then_some(()))).await?;
         page.find("spacetime").await?;
         page.ask::<Option<bool>>("document.querySelector('[data-testid=spacetime]').focus()", vec![]).await?;
-        let aim = async || page.attribute("[data-testid=spacetime]", "data-aim").await;
-        let start = page.until("something to point at", async || aim().await).await?;
+        let cursor = async || page.attribute("[data-testid=spacetime]", "data-aim").await;
+        let start = page.until("something to point at", async || cursor().await).await?;
         let mut seen = vec![start];
-        // Along the lane, to a lane beside it, whichever there is, and back in time.
+        // Move along the lane, to whichever adjacent lane exists, and back in time.
         for keys in [&[Key::Left][..], &[Key::Left], &[Key::Up, Key::Down], &[Key::Left]] {
             let last = seen.last().cloned();
             let next = page.until("another event", async || {
                 for key in keys {
                     page.press(&[*key]).await?;
-                    if let Some(now) = aim().await?.filter(|now| Some(now) != last.as_ref()) {
+                    if let Some(now) = cursor().await?.filter(|now| Some(now) != last.as_ref()) {
                         return Ok(Some(now));
                     }
                 }
@@ -232,12 +232,12 @@ async fn lanes_are_painted_and_reached_by_keyboard() -> Result<()> {
             seen.push(next.await?);
         }
         page.says("lanes-said", &["0:11.", "·"]).await?;
-        let here = page.moment().await?.time;
+        let before = page.moment().await?.time;
         page.press(&[Key::Enter]).await?;
         page.says("why-chain", &["Why this happened"]).await?;
-        ensure!(page.moment().await?.time <= here, "{seen:?}");
+        ensure!(page.moment().await?.time <= before, "{seen:?}");
 
-        // A shorter stretch of time, and a longer one.
+        // Zoom in on the time axis, and out again.
         let span = async || page.ask::<String>("return document.querySelector('.spacetime-head .span').textContent", vec![]).await;
         let before = span().await?;
         page.click("lanes-closer").await?;
@@ -250,7 +250,7 @@ async fn lanes_are_painted_and_reached_by_keyboard() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn two_panels_stand_side_by_side_and_sizes_stay() -> Result<()> {
+async fn pinned_panel_and_panel_sizes_persist() -> Result<()> {
     visit("two_panels_stand_side_by_side_and_sizes_stay", async |page| {
         page.open(&moment("playground", 12_000_000)?).await?;
         page.play(false).await?;
@@ -284,7 +284,7 @@ async fn two_panels_stand_side_by_side_and_sizes_stay() -> Result<()> {
             Ok((page.ask::<(f64, f64)>(sizes, vec![]).await? == after).then_some(()))
         })
         .await?;
-        // A tablet has room for one.
+        // A tablet fits only one panel.
         page.size(900, 900).await?;
         page.until("one panel", async || Ok(page.text("panel-beside").await?.is_none().then_some(()))).await?;
         page.size(1440, 900).await?;
@@ -296,20 +296,20 @@ async fn two_panels_stand_side_by_side_and_sizes_stay() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn charts_keep_what_was_seen_after_going_back() -> Result<()> {
+async fn charts_keep_their_data_after_rewinding() -> Result<()> {
     visit("charts_keep_what_was_seen_after_going_back", async |page| {
         page.open(&moment("playground", 30_000_000)?).await?;
         page.play(false).await?;
         page.click("tab-metrics").await?;
         let lines = "return [...document.querySelectorAll('[data-testid=chart] path')].map((path) => path.getAttribute('d').length)";
-        let seen: Vec<usize> = page.until("charts", async || Ok(Some(page.ask::<Vec<usize>>(lines, vec![]).await?).filter(|all| all.len() == 7))).await?;
+        let seen: Vec<usize> = page.until("charts", async || Ok(Some(page.ask::<Vec<usize>>(lines, vec![]).await?).filter(|lengths| lengths.len() == 7))).await?;
         ensure!(seen.iter().all(|length| *length > 40), "{seen:?}");
         page.find("histogram").await?;
         page.scrub(0.04).await?;
         let back: Vec<usize> = page.ask(lines, vec![]).await?;
         ensure!(back == seen, "{back:?} after {seen:?}");
-        let veiled: bool = page.ask("const veil = document.querySelector('.veil'); return veil.getBBox().width > 0.4 * veil.ownerSVGElement.clientWidth", vec![]).await?;
-        ensure!(veiled, "what is to come is not veiled");
+        let is_dimmed: bool = page.ask("const veil = document.querySelector('.veil'); return veil.getBBox().width > 0.4 * veil.ownerSVGElement.clientWidth", vec![]).await?;
+        ensure!(is_dimmed, "what is to come is not veiled");
         Ok(())
     })
     .await
@@ -326,7 +326,7 @@ async fn the_default_scenario_goes_to_five_thousand_workers() -> Result<()> {
             slider.value = arguments[0];
             slider.dispatchEvent(new Event('change', { bubbles: true }));
             return slider.max;";
-        let most: String = page.ask(set, vec![json!("4")]).await?;
+        let slider_max: String = page.ask(set, vec![json!("4")]).await?;
         page.until("a map of a hundred", async || {
             Ok(page.attribute("[data-testid=field]", "data-count").await?.filter(|count| count == "100"))
         })
@@ -334,13 +334,13 @@ async fn the_default_scenario_goes_to_five_thousand_workers() -> Result<()> {
         page.play(false).await?;
         page.says("scale", &["100 workers"]).await?;
 
-        // By keyboard from tile to tile, and to the worker.
+        // Move between tiles by keyboard, and open a worker's inspector.
         page.ask::<Option<bool>>("document.querySelector('[data-testid=field-map]').focus()", vec![]).await?;
-        for (key, wanted) in [(Key::Right, "0"), (Key::Right, "1"), (Key::Left, "0")] {
+        for (key, expected) in [(Key::Right, "0"), (Key::Right, "1"), (Key::Left, "0")] {
             page.press(&[key]).await?;
-            let aim =
-                async || Ok(page.attribute("[data-testid=field-map]", "data-aim").await?.filter(|aim| aim == wanted));
-            page.until(wanted, aim).await?;
+            let cursor =
+                async || Ok(page.attribute("[data-testid=field-map]", "data-aim").await?.filter(|cursor| cursor == expected));
+            page.until(expected, cursor).await?;
         }
         page.says("field-said", &["w1", "running"]).await?;
         page.press(&[Key::Enter]).await?;
@@ -349,7 +349,7 @@ async fn the_default_scenario_goes_to_five_thousand_workers() -> Result<()> {
 
         page.until("the slider", async || {
             let script = format!("if (!document.querySelector('[data-testid=scale-slider]')) return null; {set}");
-            page.ask::<Option<String>>(&script, vec![json!(most)]).await
+            page.ask::<Option<String>>(&script, vec![json!(slider_max)]).await
         })
         .await?;
         page.until("a map of five thousand", async || {
@@ -357,7 +357,7 @@ async fn the_default_scenario_goes_to_five_thousand_workers() -> Result<()> {
         })
         .await?;
         page.play(false).await?;
-        // The curve is measured once it is unfolded.
+        // The cost curve is measured only once its section is expanded.
         page.ask::<Option<bool>>("document.querySelector('[data-testid=cost]').click()", vec![]).await?;
         page.until("the whole curve", async || {
             Ok(page.attribute("[data-testid=cost-curve]", "data-points").await?.filter(|points| points == "11"))

@@ -1,5 +1,4 @@
-//! Every view as a figure in a page of another origin, in columns from the narrowest phone to a wide page, and in frames that
-//! are too low: what was asked for is there, whole, and nothing else takes its room.
+//! Embeds every view in a cross-origin page, at widths from the narrowest phone to a wide page and in iframes that are too short. The requested views must be complete and fill the frame.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::Locator;
@@ -8,7 +7,7 @@ use serde_json::json;
 use crate::embed::Host;
 use crate::harness::{Page, few, picture, visit};
 
-/// What is asked for, with a scenario that has it.
+/// Values of the `views` parameter, each with a scenario that supports it.
 const VIEWS: [(&str, &str); 12] = [
     ("stage", "leader-crash"),
     ("lanes", "leader-crash"),
@@ -24,11 +23,11 @@ const VIEWS: [(&str, &str); 12] = [
     ("graph", "graph-heft"),
 ];
 const WIDTHS: [u32; 4] = [320, 402, 700, 1100];
-/// Frames of a fixed size: what Open edX makes by default, and a low one.
-const LOW: [(u32, u32); 2] = [(402, 402), (700, 500)];
+/// Fixed iframe sizes: the default of Open edX, and a short one.
+/*>>FIXED_SIZES*/ const LOW: [(u32, u32); 2] = [(402, 402), (700, 500)];
 
-/// What is wrong in the figure's frame.
-const LOOK: &str = "
+/// Script that lists the layout problems inside the figure's iframe.
+/*>>FIND_PROBLEMS*/ const LOOK: &str = "
 const [views, low] = arguments;
 const wrong = [];
 const box = (selector) => document.querySelector(selector)?.getBoundingClientRect() ?? { width: 0, height: 0 };
@@ -50,12 +49,12 @@ const filled = ['.stage', '.panels', '.transport', '.embed-foot'].reduce((sum, p
 if (Math.abs(filled - Math.max(root.scrollHeight, innerHeight)) > 3) wrong.push(`${filled} px of ${root.scrollHeight} are filled`);
 return wrong;";
 
-/// The frame in the host's page, so wide, as high as it says that it wants to be, or so high.
-async fn sized(page: &Page, width: u32, height: Option<u32>) -> Result<()> {
+/// Resizes the iframe. If `height` is `None`, uses the height that the figure requests.
+/*>>resize_frame*/ async fn sized(page: &Page, width: u32, height: Option<u32>) -> Result<()> {
     let script = "heard.length = 0; frame.style.width = `${arguments[0]}px`; if (arguments[1]) frame.style.height = `${arguments[1]}px`;";
     page.ask::<()>(script, vec![json!(width), json!(height)]).await?;
     if height.is_none() {
-        // A figure that is as high at another width says nothing.
+        // A figure sends no message if its height is unchanged at the new width.
         page.ask::<()>("if (heard.at(-1)) frame.style.height = `${heard.at(-1)}px`", vec![]).await?;
     }
     Ok(())
@@ -74,14 +73,14 @@ async fn every_view_is_there_at_every_width_and_in_low_frames() -> Result<()> {
             });</script>";
         let host = Host::serve("widths", "<style>body { margin: 0 }</style>", body)?;
         page.client.goto(&host.server.address()).await?;
-        let mut wrong = Vec::new();
+        let mut problems = Vec::new();
         for (views, scenario) in few(4, VIEWS) {
             let address = format!("{}embed/?scenario={scenario}&views={views}&at=6s&language=en", page.address);
             let open = "ready = 0; frame.dataset.free = 'yes'; frame.style.width = '1100px'; frame.src = arguments[0]";
             page.ask::<()>(open, vec![json!(address)]).await?;
             page.until(views, async || Ok((page.ask::<u32>("return ready", vec![]).await? > 0).then_some(()))).await?;
-            let free = WIDTHS.map(|width| (width, None));
-            for (width, height) in free.into_iter().chain(LOW.map(|(width, height)| (width, Some(height)))) {
+            let auto_sizes = WIDTHS.map(|width| (width, None));
+            for (width, height) in auto_sizes.into_iter().chain(LOW.map(|(width, height)| (width, Some(height)))) {
                 if height.is_some() {
                     page.ask::<()>("delete frame.dataset.free", vec![]).await?;
                 }
@@ -99,11 +98,11 @@ async fn every_view_is_there_at_every_width_and_in_low_frames() -> Result<()> {
                 let name = format!("embed-{}-{width}{}", views.replace(',', "-"), if height.is_some() { "-low" } else { "" });
                 picture(page, &name).await?;
                 if settled.is_err() {
-                    wrong.push(format!("{name}: {}", last.join(", ")));
+                    problems.push(format!("{name}: {}", last.join(", ")));
                 }
             }
         }
-        ensure!(wrong.is_empty(), "{}", wrong.join("\n"));
+        ensure!(problems.is_empty(), "{}", problems.join("\n"));
         Ok(())
     })
     .await

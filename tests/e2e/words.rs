@@ -8,16 +8,16 @@ use crate::{
     harness::{Page, visit},
 };
 
-/// The middle of the word with a meaning that contains this text and is in sight.
+/// Script that returns the centre of the first visible glossary term that contains the given text.
 const TERM: &str = "
 const term = [...document.querySelectorAll('.term')].find((term) => term.textContent.includes(arguments[0]) && term.checkVisibility());
 term?.scrollIntoView({ block: 'center', behavior: 'instant' });
 const box = term?.getBoundingClientRect();
 return box ? [box.x + box.width / 2, box.y + box.height / 2] : null;";
 
-async fn means(page: &Page, word: &str, finger: bool, said: &str) -> Result<()> {
-    let at = async || page.ask::<Option<(f64, f64)>>(TERM, vec![json!(word)]).await;
-    let (x, y) = page.until(word, at).await?;
+/*>>expect_tooltip*/ async fn means(page: &Page, term: &str, finger: bool, expected: &str) -> Result<()> {
+    let locate = async || page.ask::<Option<(f64, f64)>>(TERM, vec![json!(term)]).await;
+    let (x, y) = page.until(term, locate).await?;
     if finger {
         page.chromium("Emulation.setTouchEmulationEnabled", json!({ "enabled": true })).await?;
         for (kind, points) in [("touchStart", json!([{ "x": x, "y": y }])), ("touchEnd", json!([]))] {
@@ -27,13 +27,13 @@ async fn means(page: &Page, word: &str, finger: bool, said: &str) -> Result<()> 
     } else {
         page.chromium("Input.dispatchMouseEvent", json!({ "type": "mouseMoved", "x": x, "y": y })).await?;
     }
-    page.says("peek", &[word, said]).await.with_context(|| format!("{word}, finger: {finger}"))?;
+    page.says("peek", &[term, expected]).await.with_context(|| format!("{term}, finger: {finger}"))?;
     page.chromium("Input.dispatchMouseEvent", json!({ "type": "mouseMoved", "x": 2, "y": 2 })).await.map(drop)
 }
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn figures_say_their_formulas_and_bars_their_names() -> Result<()> {
+async fn metrics_show_their_formulas_and_bars_their_task_names() -> Result<()> {
     visit("figures_say_their_formulas", async |page| {
         page.open("").await?;
         open_file(page, "three.csv", b"process,arrival,burst\nAlice,0,4\nBob,1,3\nCarol,2,5\n").await?;

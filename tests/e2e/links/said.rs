@@ -1,4 +1,4 @@
-//! The links of a file of the site: the files that it names, its anchors, and the page that it belongs to.
+//! Extracts the links and anchors from a file of the site, and detects which application the file hosts.
 
 use std::{cell::RefCell, collections::BTreeSet};
 
@@ -6,64 +6,64 @@ use anyhow::{Result, ensure};
 use html5ever::tokenizer::{BufferQueue, Tag, TagKind, Token, TokenSink, TokenSinkResult, Tokenizer, states::RawKind};
 use switchyard::{builtin, link};
 
-/// Attributes that name one file or page.
-const NAMES: [&str; 9] = ["href", "xlink:href", "src", "action", "formaction", "poster", "data", "cite", "background"];
-/// The same in a web app's manifest and in the index of a search.
-const FIELDS: [&str; 4] = ["href", "src", "start_url", "url"];
+/// HTML and SVG attributes that hold one URL.
+/*>>URL_ATTRIBUTES*/ const NAMES: [&str; 9] = ["href", "xlink:href", "src", "action", "formaction", "poster", "data", "cite", "background"];
+/// JSON keys that hold a URL in a web app manifest or a search index.
+/*>>URL_KEYS*/ const FIELDS: [&str; 4] = ["href", "src", "start_url", "url"];
 
-/// What a link is for.
+/// The kind of target that a link has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Use {
-    /// The file itself is asked for.
+/*>>LinkKind*/ pub enum Use {
+    /// A file that is requested.
     File,
-    /// It is a folder against which others are resolved.
+    /// A folder against which other links are resolved.
     Folder,
 }
 
-/// The program behind a page, which reads the address.
+/// An application that interprets its page's URL.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Program {
-    /// The playground: a fragment is a run.
+    /// The playground, whose URL fragment describes a run.
     Playground,
-    /// A figure for other pages: parameters.
+    /// An embeddable figure, whose URL holds its parameters.
     Embed,
-    /// The laboratory: a fragment is a subject.
+    /// The laboratory, whose URL fragment describes the input to analyse.
     Laboratory,
 }
 
-/// What one file says.
+/// The links and anchors of one file.
 #[derive(Default)]
-pub struct Said {
-    /// What it names, as it is written.
+/*>>FileLinks*/ pub struct Said {
+    /// The file's links, unresolved.
     pub links: Vec<(String, Use)>,
-    /// The ids of its elements.
+    /// The IDs of the file's elements.
     pub ids: BTreeSet<String>,
-    /// Whose page it is, if it is no plain one.
+    /// The application on this page, or `None` for a static file.
     pub program: Option<Program>,
 }
 
 impl Said {
-    /// Reads a file, by the ending of its name; one that names no others says nothing.
-    pub fn of(name: &str, content: &[u8]) -> Result<Self> {
+    /// Parses `content` according to the extension of `name`. Other file types have no links.
+    /*>>parse*/ pub fn of(name: &str, content: &[u8]) -> Result<Self> {
         let text = String::from_utf8_lossy(content);
-        let mut said = Self::default();
-        match name.rsplit_once('.').map_or("", |(_, ending)| ending) {
-            "html" | "svg" => said = page(&text),
-            "css" => said.style(&text),
-            "js" | "mjs" => said.script(&text),
-            "json" | "webmanifest" => said.fields(&serde_json::from_str(&text)?),
+        let mut file = Self::default();
+        match name.rsplit_once('.').map_or("", |(_, extension)| extension) {
+            "html" | "svg" => file = page(&text),
+            "css" => file.style(&text),
+            "js" | "mjs" => file.script(&text),
+            "json" | "webmanifest" => file.fields(&serde_json::from_str(&text)?),
             _ => {}
         }
-        ensure!(said.links.iter().all(|(link, _)| !link.contains('\n')), "a link has a line break");
-        Ok(said)
+        ensure!(file.links.iter().all(|(link, _)| !link.contains('\n')), "a link has a line break");
+        Ok(file)
     }
 
-    fn name(&mut self, link: &str) {
+    /*>>add_link*/ fn name(&mut self, link: &str) {
         self.links.push((link.trim().to_owned(), Use::File));
     }
 
-    /// Style sheets name files in `url(…)` and after `@import`.
-    fn style(&mut self, text: &str) {
+    /// Collects the links of a style sheet, from `url(…)` and `@import`.
+    /*>>scan_css*/ fn style(&mut self, text: &str) {
         let quotes = ['"', '\''];
         for part in text.split("url(").skip(1) {
             let end = |text: &str| text.find(')').unwrap_or(text.len());
@@ -81,24 +81,24 @@ impl Said {
         }
     }
 
-    /// Scripts name files in strings that begin with `./` or `../`; keys of objects are no names of files.
-    fn script(&mut self, text: &str) {
+    /// Collects the links of a script: strings that begin with `./` or `../`, except for object keys.
+    /*>>scan_script*/ fn script(&mut self, text: &str) {
         for quote in ['"', '\''] {
-            for (at, _) in text.match_indices(&format!("{quote}.")) {
-                let inner = &text[at + 1..];
+            for (offset, _) in text.match_indices(&format!("{quote}.")) {
+                let inner = &text[offset + 1..];
                 let Some(end) = inner.find([quote, '\n']) else { continue };
                 let link = &inner[..end];
                 let after = &inner[end..];
-                let key = after[1..].trim_start().starts_with(':');
-                if !key && after.starts_with(quote) && (link.starts_with("./") || link.starts_with("../")) {
-                    let used = if link.ends_with('/') { Use::Folder } else { Use::File };
-                    self.links.push((link.to_owned(), used));
+                let is_key = after[1..].trim_start().starts_with(':');
+                if !is_key && after.starts_with(quote) && (link.starts_with("./") || link.starts_with("../")) {
+                    let kind = if link.ends_with('/') { Use::Folder } else { Use::File };
+                    self.links.push((link.to_owned(), kind));
                 }
             }
         }
     }
 
-    fn fields(&mut self, value: &serde_json::Value) {
+    /*>>scan_json*/ fn fields(&mut self, value: &serde_json::Value) {
         match value {
             serde_json::Value::Array(items) => items.iter().for_each(|item| self.fields(item)),
             serde_json::Value::Object(fields) => {
@@ -113,7 +113,7 @@ impl Said {
         }
     }
 
-    fn tag(&mut self, tag: &Tag) {
+    /*>>scan_tag*/ fn tag(&mut self, tag: &Tag) {
         let value = |name: &str| {
             let found = tag.attrs.iter().find(|attribute| &*attribute.name.local == name);
             found.map(|attribute| attribute.value.to_string())
@@ -151,16 +151,16 @@ impl Said {
         }
     }
 
-    /// A figure's scenario that is neither a good link, nor a built-in's name, nor YAML of several lines is a file's name.
-    fn scenario(&mut self, scenario: &str) {
-        let known = builtin::TITLES.iter().any(|(key, _)| *key == scenario) || link::RunLink::decode(scenario).is_ok();
-        if !known && !switchyard::lab::LabInput::is_experiment(scenario) && !scenario.contains('\n') {
+    /// Adds a figure's `scenario` attribute as a file link, unless it is a valid run link, a built-in name or inline YAML.
+    /*>>scan_scenario*/ fn scenario(&mut self, scenario: &str) {
+        let is_builtin_or_link = builtin::TITLES.iter().any(|(key, _)| *key == scenario) || link::RunLink::decode(scenario).is_ok();
+        if !is_builtin_or_link && !switchyard::lab::LabInput::is_experiment(scenario) && !scenario.contains('\n') {
             self.name(scenario);
         }
     }
 }
 
-fn page(text: &str) -> Said {
+/*>>parse_html*/ fn page(text: &str) -> Said {
     let input = BufferQueue::default();
     input.push_back(text.into());
     let tokenizer = Tokenizer::new(Tags::default(), Default::default());
@@ -169,11 +169,11 @@ fn page(text: &str) -> Said {
     tokenizer.sink.said.into_inner()
 }
 
-/// Hears of tags and of style sheets between them.
+/// An HTML token sink that collects links from tags and `<style>` elements.
 #[derive(Default)]
-struct Tags {
-    said: RefCell<Said>,
-    styled: RefCell<Option<String>>,
+/*>>LinkSink*/ struct Tags {
+    /*>>file*/ said: RefCell<Said>,
+    /*>>open_style*/ styled: RefCell<Option<String>>,
 }
 
 impl TokenSink for Tags {
