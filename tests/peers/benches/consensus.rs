@@ -19,7 +19,7 @@ type Group<'a> = BenchmarkGroup<'a, CpuTime>;
 const ENTRIES: u64 = 16_384;
 const ELECTIONS: u64 = 100;
 
-/// What the thread itself took: others that want the processor do not count.
+/// A measurement of the thread's CPU time, which excludes time taken by other processes.
 struct CpuTime;
 
 impl Measurement for CpuTime {
@@ -34,8 +34,8 @@ impl Measurement for CpuTime {
         start.elapsed()
     }
 
-    fn add(&self, one: &Duration, other: &Duration) -> Duration {
-        *one + *other
+    fn add(&self, left: &Duration, right: &Duration) -> Duration {
+        *left + *right
     }
 
     fn zero(&self) -> Duration {
@@ -74,21 +74,19 @@ fn electing<C: Cluster>(group: &mut Group, name: &str, replicas: usize) {
     });
 }
 
-/// Has the allocator keep what is freed. Otherwise it gives the logs of every cluster back to the system when they are
-/// dropped, and the next benchmark pays for getting them again, page by page: as much as for the entries themselves, and
-/// whether it does depends on what was freed before.
+/// Makes the allocator retain freed memory. Otherwise it returns each dropped cluster's logs to the operating system, and the next benchmark pays for the page faults. They cost as much as the entries themselves, and whether they occur depends on what was freed earlier.
 fn warm_up() {
-    let room = |bytes| black_box(Vec::<u8>::with_capacity(bytes));
-    // From the first large block that is freed on, glibc takes blocks of that size from its heap.
-    drop(room(30 << 20));
-    // The heap shrinks from its end only: what is free below a block that stays is kept.
-    let free: Vec<_> = (0..8).map(|_| room(30 << 20)).collect();
-    forget(room(1 << 20));
+    let allocate = |bytes| black_box(Vec::<u8>::with_capacity(bytes));
+    // Once a large block has been freed, glibc serves blocks of that size from its heap.
+    drop(allocate(30 << 20));
+    // The heap only shrinks from its end, so free memory below a leaked block is retained.
+    let free: Vec<_> = (0..8).map(|_| allocate(30 << 20)).collect();
+    forget(allocate(1 << 20));
     drop(free);
 }
 
-/// What is compared runs one after the other, so that whatever else the machine does meets all of them.
-fn all(c: &mut Criterion<CpuTime>) {
+/// Runs all benchmarks. Compared implementations run back to back, so that background load affects them alike.
+fn bench_all(c: &mut Criterion<CpuTime>) {
     warm_up();
     let mut group = c.benchmark_group("commit");
     group.throughput(Throughput::Elements(ENTRIES));
@@ -124,6 +122,6 @@ criterion_group! {
         .sample_size(30)
         .warm_up_time(Duration::from_millis(300))
         .measurement_time(Duration::from_secs(1));
-    targets = all
+    targets = bench_all
 }
 criterion_main!(benches);

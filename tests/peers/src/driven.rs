@@ -1,17 +1,17 @@
-//! How each of our protocols gets a leader without a clock.
+//! Configures each Switchyard protocol and elects its leader without a clock.
 
 use crate::{Command, Ours};
 use switchyard_consensus::{Common, Protocol, Request, multi_paxos, paxos, primary_backup, raft, vr, zab};
 
 /// A protocol that [`Ours`] can drive.
 pub trait Driven: Protocol<Command = Command, Snapshot = (), Storage: Default> + Sized {
-    /// Nodes that it needs besides those with a log.
+    /// Number of auxiliary nodes that the protocol needs in addition to the replicas with a log.
     const SERVICES: usize = 0;
 
-    /// Its parameters, without snapshots.
+    /// Returns the protocol's parameters, with snapshots disabled.
     fn params(replicas: usize) -> Self::Params;
 
-    /// Makes the next replica in turn the leader.
+    /// Makes `replica`, which must be the next in rotation, the leader.
     fn elect(cluster: &mut Ours<Self>, replica: usize) {
         cluster.settle(replica, |node, out| node.on_request(Request::Campaign, out));
     }
@@ -58,7 +58,7 @@ impl Driven for primary_backup::PrimaryBackup<Command, ()> {
         primary_backup::Params { backups: replicas as u8 - 1, snapshot_entries: 0, ..Default::default() }
     }
 
-    /// The lease ends while only `replica` is heard. It takes over alone, and the next view has the others as backups.
+    /// Expires the lease while the view service hears only from `replica`. That replica takes over alone, and the next view adds the others as backups.
     fn elect(cluster: &mut Ours<Self>, replica: usize) {
         use primary_backup::Timer::{Lease, Ping, Silent, Tick};
         let service = cluster.size() - 1;

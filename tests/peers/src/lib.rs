@@ -1,7 +1,6 @@
-//! Our protocols beside other people's: clusters of each behind one trait, for differential tests and benches.
+//! Clusters of Switchyard's consensus protocols and of third-party ones behind one trait, for differential tests and benchmarks.
 //!
-//! A cluster is driven by hand: nothing happens between two calls, messages move by [`Cluster::hop`], and time does not
-//! exist.
+//! A cluster is driven manually: nothing happens between calls, [`Cluster::hop`] delivers messages, and there is no clock.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -15,34 +14,33 @@ pub use omni::Omni;
 pub use ours::Ours;
 pub use tikv::Tikv;
 
-/// 16 bytes, the size of a small command.
+/// A small command of 16 bytes.
 pub type Command = [u8; 16];
 
-/// The command with this number.
+/// Encodes `number` as a command.
 pub fn command(number: u64) -> Command {
     u128::from(number).to_le_bytes()
 }
 
 /// Replicas in one thread with messages between them.
 pub trait Cluster {
-    /// So many replicas, the first of which leads, set up for batches of this size.
+    /// Creates a cluster of `replicas` replicas, led by the first and configured for batches of size `batch`.
     fn new(replicas: usize, batch: u64) -> Self;
 
-    /// Gives the leader the commands with these numbers, as one batch.
+    /// Proposes the commands `numbers` to the leader as one batch.
     fn propose(&mut self, numbers: std::ops::Range<u64>);
 
-    /// Delivers everything that is on its way now; what is sent in answer waits for the next hop. False when there was
-    /// nothing.
+    /// Delivers all messages in flight; replies wait for the next hop. Returns whether there were any.
     fn hop(&mut self) -> bool;
 
-    /// How many entries the leader has committed: commands, and what elections leave.
+    /// Returns the number of entries that the leader has committed, which can include entries added by elections.
     fn committed(&self) -> u64;
 
     /// Makes `replica` campaign and delivers everything until it leads.
     fn elect(&mut self, replica: usize);
 }
 
-/// Commits `entries` commands, pipelined: a batch is proposed after every hop, whatever is still on its way.
+/// Commits `entries` commands with pipelining: a batch is proposed after every hop, even if earlier ones are still in flight.
 pub fn commit<C: Cluster>(cluster: &mut C, entries: u64, batch: u64) {
     let before = cluster.committed();
     for first in (0..entries).step_by(batch as usize) {

@@ -1,4 +1,4 @@
-//! OmniPaxos.
+//! The `Cluster` adapter for the OmniPaxos library.
 
 use crate::{Cluster, command};
 use omnipaxos::messages::Message;
@@ -6,7 +6,7 @@ use omnipaxos::storage::{Entry, NoSnapshot};
 use omnipaxos::{ClusterConfig, OmniPaxos, OmniPaxosConfig, ServerConfig};
 use omnipaxos_storage::memory_storage::MemoryStorage;
 
-/// 16 bytes in its log.
+/// A 16-byte OmniPaxos log entry.
 #[derive(Clone, Copy, Debug)]
 pub struct Command(#[allow(dead_code)] crate::Command);
 
@@ -54,16 +54,16 @@ impl Cluster for Omni {
         self.collect();
     }
 
-    /// Every replica takes all its messages before it is asked for answers, so that it can merge them.
+    /// Delivers all messages before collecting the replies, so that each replica can batch them.
     fn hop(&mut self) -> bool {
         std::mem::swap(&mut self.now, &mut self.next);
-        let any = !self.now.is_empty();
+        let had_messages = !self.now.is_empty();
         for message in self.now.drain(..) {
             let to = message.get_receiver() as usize - 1;
             self.replicas[to].handle_incoming(message);
         }
         self.collect();
-        any
+        had_messages
     }
 
     fn committed(&self) -> u64 {

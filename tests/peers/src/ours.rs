@@ -1,4 +1,4 @@
-//! Our protocols.
+//! The `Cluster` adapter for Switchyard's consensus protocols.
 
 use crate::{Cluster, Driven, command};
 use switchyard_base::ids::ReplicaId;
@@ -9,29 +9,29 @@ use switchyard_consensus::{
 /// A cluster of one of our protocols.
 pub struct Ours<P: Protocol> {
     replicas: Vec<P>,
-    /// What handlers want done in this hop.
+    /// The effects to carry out in the current hop.
     now: Effects<P>,
-    /// What they want done in the next.
+    /// The effects to carry out in the next hop.
     next: Effects<P>,
     leader: usize,
 }
 
-/// What handlers want done, one after another.
+/// The effects that handlers have emitted, in order.
 struct Effects<P: Protocol> {
-    all: Outbox<P>,
-    /// Whose they are: how many there are up to the last of a replica's.
-    whose: Vec<(usize, ReplicaId)>,
+    outbox: Outbox<P>,
+    /// One entry per handler call: the end offset of its effects in `outbox`, and the replica that emitted them.
+    senders: Vec<(usize, ReplicaId)>,
 }
 
 impl<P: Protocol> Effects<P> {
     fn new() -> Self {
-        // The others keep no disk either, are told when time has passed, and are not asked for what is committed.
-        Self { all: Outbox::of_messages(), whose: Vec::new() }
+        // Record only messages. The compared libraries do not write to disk, set timers or deliver committed entries either.
+        Self { outbox: Outbox::of_messages(), senders: Vec::new() }
     }
 
-    fn of(&mut self, replica: usize, handler: impl FnOnce(&mut Outbox<P>)) {
-        handler(&mut self.all);
-        self.whose.push((self.all.effects().len(), ReplicaId(replica as u8)));
+    fn record(&mut self, replica: usize, handler: impl FnOnce(&mut Outbox<P>)) {
+        handler(&mut self.outbox);
+        self.senders.push((self.outbox.effects().len(), ReplicaId(replica as u8)));
     }
 }
 
@@ -42,7 +42,7 @@ impl<P: Driven> Ours<P> {
 
     /// Runs a handler of one replica, and delivers everything that follows from it.
     pub(crate) fn settle(&mut self, replica: usize, handler: impl FnOnce(&mut P, &mut Outbox<P>)) {
-        self.next.of(replica, |out| handler(&mut self.replicas[replica], out));
+        self.next.record(replica, |out| handler(&mut self.replicas[replica], out));
         while self.hop() {}
     }
 }
@@ -69,25 +69,25 @@ impl<P: Driven> Cluster for Ours<P> {
             1 => Request::Propose(Proposal { id, stamp, command: command(numbers.start) }),
             _ => Request::ProposeBatch(id, numbers.map(|number| (stamp, command(number))).collect()),
         };
-        self.next.of(self.leader, |out| self.replicas[self.leader].on_request(request, out));
+        self.next.record(self.leader, |out| self.replicas[self.leader].on_request(request, out));
     }
 
-    /// Delivers what was sent. What is stored is in memory, as with the others.
+    /// Delivers the sent messages. Storage stays in memory, as in the compared libraries.
     fn hop(&mut self) -> bool {
         let Self { replicas, now, next, .. } = self;
         std::mem::swap(now, next);
-        let any = !now.all.effects().is_empty();
-        let mut effects = now.all.drain();
-        let mut done = 0;
-        for (until, from) in now.whose.drain(..) {
-            for effect in effects.by_ref().take(until - done) {
+        let had_messages = !now.outbox.effects().is_empty();
+        let mut effects = now.outbox.drain();
+        let mut start = 0;
+        for (end, from) in now.senders.drain(..) {
+            for effect in effects.by_ref().take(end - start) {
                 if let Effect::Send { to, message } = effect {
-                    next.of(to.index(), |out| replicas[to.index()].on_message(from, message, out));
+                    next.record(to.index(), |out| replicas[to.index()].on_message(from, message, out));
                 }
             }
-            done = until;
+            start = end;
         }
-        any
+        had_messages
     }
 
     fn committed(&self) -> u64 {

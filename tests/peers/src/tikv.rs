@@ -1,11 +1,11 @@
-//! TiKV's Raft.
+//! The `Cluster` adapter for TiKV's Raft library.
 
 use crate::{Cluster, command};
 use raft::eraftpb::{ConfState, Entry, EntryType, Message};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};
 
-/// A cluster of TiKV's Raft, its appends merged as far as it merges them.
+/// A cluster of TiKV's Raft, with append batching enabled.
 pub struct Tikv {
     replicas: Vec<RawNode<MemStorage>>,
     now: Vec<Message>,
@@ -38,7 +38,7 @@ impl Tikv {
         }
     }
 
-    /// Stores, sends and applies what a replica has ready.
+    /// Processes the `Ready` state of `replica`: persists entries, sends messages and applies commits.
     fn on_ready(&mut self, replica: usize) {
         let node = &mut self.replicas[replica];
         while node.has_ready() {
@@ -55,12 +55,12 @@ impl Tikv {
                 }
             }
             self.next.extend(ready.take_persisted_messages());
-            let mut light = node.advance(ready);
-            if let Some(commit) = light.commit_index() {
+            let mut light_ready = node.advance(ready);
+            if let Some(commit) = light_ready.commit_index() {
                 node.raft.raft_log.store.wl().mut_hard_state().set_commit(commit);
             }
-            self.next.extend(light.take_messages());
-            committed.extend(light.take_committed_entries());
+            self.next.extend(light_ready.take_messages());
+            committed.extend(light_ready.take_committed_entries());
             node.advance_apply();
             self.commands[replica] += committed.iter().filter(|entry| is_command(entry)).count() as u64;
         }
@@ -89,7 +89,7 @@ impl Cluster for Tikv {
     fn hop(&mut self) -> bool {
         std::mem::swap(&mut self.now, &mut self.next);
         let mut now = std::mem::take(&mut self.now);
-        let any = !now.is_empty();
+        let had_messages = !now.is_empty();
         for message in now.drain(..) {
             let to = message.to as usize - 1;
             self.replicas[to].step(message).expect("replicas understand one another");
@@ -98,7 +98,7 @@ impl Cluster for Tikv {
         for replica in 0..self.replicas.len() {
             self.on_ready(replica);
         }
-        any
+        had_messages
     }
 
     fn committed(&self) -> u64 {

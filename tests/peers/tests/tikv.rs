@@ -1,9 +1,6 @@
-//! Our Raft and TiKV's, driven by the same scripts: campaigns, proposals, partitions and crashes lead to the same terms,
-//! leaders, logs and committed entries.
+//! Differential test of Switchyard's Raft against TiKV's: the same campaigns, proposals, partitions and crashes must lead to the same terms, leaders, logs and committed entries.
 //!
-//! Both have pre-votes or both have none, and neither the check of the quorum: that one goes by time, and there is none
-//! here. Faults are only tried with pre-votes; without them TiKV's replicas keep silent about a later term of theirs, where
-//! the paper, and ours, refuse and name it.
+//! Pre-vote is enabled in both or in neither. Check-quorum is off, because it needs a clock. Faults are only injected with pre-vote: without it, TiKV's replicas ignore messages from earlier terms, whereas the paper and Switchyard reject them and reply with the current term.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -18,33 +15,33 @@ use switchyard_consensus::{
     Boot, Effect, Membership, Outbox, Payload, Proposal, Protocol, ReplicaSet, Request, RequestId, Role, Stamp,
 };
 
-/// One thing that is done to both clusters.
+/// An action that is applied to both clusters.
 #[derive(Clone, Debug)]
 enum Step {
     Campaign(usize),
     Propose(usize, u32),
     Crash(usize),
     Restart(usize),
-    /// Replicas with the same number hear one another.
+    /// A partition, as a group number per replica. Only replicas in the same group can communicate.
     Partition(Vec<u8>),
 }
 
-/// What both are compared by: one replica.
+/// The state of one replica, as compared between the implementations.
 #[derive(Debug, PartialEq, Eq)]
-struct Shown {
+struct ReplicaState {
     term: u64,
-    leads: bool,
-    /// Of every entry, its term and its command; 0 for none.
+    is_leader: bool,
+    /// The term and command of each entry. The command is 0 for an entry that has none.
     log: Vec<(u64, u32)>,
-    /// Of leaders only: TiKV's replicas store their commit index, ours learn it anew after a restart.
+    /// The commit index, for leaders only: TiKV's replicas persist it, whereas Switchyard's relearn it after a restart.
     commit: Option<u64>,
 }
 
-trait Side {
+trait Cluster {
     fn act(&mut self, step: &Step);
-    /// Leaders make themselves heard, and messages are delivered until there are none.
+    /// Makes the leaders send heartbeats, then delivers messages until none are left.
     fn settle(&mut self, groups: &[u8]);
-    fn shown(&self) -> Vec<Option<Shown>>;
+    fn states(&self) -> Vec<Option<ReplicaState>>;
 }
 
 type Replica = Raft<u32, ()>;
@@ -52,7 +49,7 @@ type Replica = Raft<u32, ()>;
 struct Ours {
     params: Params,
     replicas: Vec<Option<Replica>>,
-    /// What is on the disks of those that are down.
+    /// The persistent state of each replica, from which it restarts.
     disks: Vec<Storage<u32, ()>>,
     network: VecDeque<(usize, usize, Message<u32, ()>)>,
     out: Outbox<Replica>,
@@ -61,15 +58,15 @@ struct Ours {
 impl Ours {
     fn new(replicas: usize, pre_vote: bool) -> Self {
         let params = Params { pre_vote, eager_commit: true, ..Params::paper() };
-        let mut side = Self {
+        let mut cluster = Self {
             params,
             replicas: vec![None; replicas],
             disks: vec![Storage::default(); replicas],
             network: VecDeque::new(),
             out: Outbox::without_notes(),
         };
-        (0..replicas).for_each(|replica| side.act(&Step::Restart(replica)));
-        side
+        (0..replicas).for_each(|replica| cluster.act(&Step::Restart(replica)));
+        cluster
     }
 
     fn handle(&mut self, replica: usize, handler: impl FnOnce(&mut Replica, &mut Outbox<Replica>)) {
@@ -86,7 +83,7 @@ impl Ours {
     }
 }
 
-impl Side for Ours {
+impl Cluster for Ours {
     fn act(&mut self, step: &Step) {
         match *step {
             Step::Campaign(replica) => self.handle(replica, |raft, out| raft.on_request(Request::Campaign, out)),
@@ -121,23 +118,23 @@ impl Side for Ours {
         }
     }
 
-    fn shown(&self) -> Vec<Option<Shown>> {
-        let show = |raft: &Option<Replica>| {
+    fn states(&self) -> Vec<Option<ReplicaState>> {
+        let to_state = |raft: &Option<Replica>| {
             let raft = raft.as_ref()?;
             let storage = raft.storage();
-            let leads = raft.role() == Role::Leader;
+            let is_leader = raft.role() == Role::Leader;
             let entry = |entry: &switchyard_consensus::Entry<u32>| match entry.payload {
                 Payload::Command { command, .. } => (entry.term.0, command),
                 _ => (entry.term.0, 0),
             };
-            Some(Shown {
+            Some(ReplicaState {
                 term: storage.current_term.0,
-                leads,
+                is_leader,
                 log: storage.log.iter().map(entry).collect(),
-                commit: leads.then(|| raft.view().commit_index.0),
+                commit: is_leader.then(|| raft.view().commit_index.0),
             })
         };
-        self.replicas.iter().map(show).collect()
+        self.replicas.iter().map(to_state).collect()
     }
 }
 
@@ -152,14 +149,14 @@ impl Tikv {
     fn new(replicas: usize, pre_vote: bool) -> Self {
         let voters: Vec<u64> = (1..=replicas as u64).collect();
         let disk = || MemStorage::new_with_conf_state(ConfState::from((voters.clone(), Vec::new())));
-        let mut side = Self {
+        let mut cluster = Self {
             pre_vote,
             replicas: (0..replicas).map(|_| None).collect(),
             disks: (0..replicas).map(|_| disk()).collect(),
             network: VecDeque::new(),
         };
-        (0..replicas).for_each(|replica| side.act(&Step::Restart(replica)));
-        side
+        (0..replicas).for_each(|replica| cluster.act(&Step::Restart(replica)));
+        cluster
     }
 
     fn handle(&mut self, replica: usize, handler: impl FnOnce(&mut RawNode<MemStorage>)) {
@@ -186,7 +183,7 @@ impl Tikv {
     }
 }
 
-impl Side for Tikv {
+impl Cluster for Tikv {
     fn act(&mut self, step: &Step) {
         match *step {
             Step::Campaign(replica) => self.handle(replica, |node| drop(node.campaign())),
@@ -224,8 +221,8 @@ impl Side for Tikv {
         }
     }
 
-    fn shown(&self) -> Vec<Option<Shown>> {
-        let show = |(replica, node): (usize, &Option<RawNode<MemStorage>>)| {
+    fn states(&self) -> Vec<Option<ReplicaState>> {
+        let to_state = |(replica, node): (usize, &Option<RawNode<MemStorage>>)| {
             let raft = &node.as_ref()?.raft;
             let disk = &self.disks[replica];
             let last = disk.last_index().expect("memory has no errors");
@@ -235,18 +232,18 @@ impl Side for Tikv {
                 _ => disk.entries(1, last + 1, None, context).expect("nothing is compacted"),
             };
             let command = |data: &[u8]| data.try_into().map_or(0, u32::from_le_bytes);
-            Some(Shown {
+            Some(ReplicaState {
                 term: raft.term,
-                leads: raft.state == StateRole::Leader,
+                is_leader: raft.state == StateRole::Leader,
                 log: entries.iter().map(|entry| (entry.term, command(&entry.data))).collect(),
                 commit: (raft.state == StateRole::Leader).then_some(raft.raft_log.committed),
             })
         };
-        self.replicas.iter().enumerate().map(show).collect()
+        self.replicas.iter().enumerate().map(to_state).collect()
     }
 }
 
-/// A script that makes sense: who is down is restarted, who leads may change.
+/// Generates 60 random steps, in which only live replicas crash and only crashed ones restart.
 fn script(rng: &mut Rng, replicas: usize, faults: bool) -> Vec<Step> {
     let mut down = vec![false; replicas];
     let mut step = |command: u32| {
@@ -265,16 +262,16 @@ fn script(rng: &mut Rng, replicas: usize, faults: bool) -> Vec<Step> {
     (1..=60).map(&mut step).collect()
 }
 
-/// How often what happened in a run of scripts.
+/// Statistics that show whether the scripts reached interesting states.
 #[derive(Default, Debug)]
-struct Seen {
+struct Coverage {
     leaders: usize,
     two_leaders: usize,
-    parted_logs: usize,
+    diverged_logs: usize,
     committed: u64,
 }
 
-fn compare(seed: u64, seen: &mut Seen) {
+fn compare(seed: u64, coverage: &mut Coverage) {
     let mut rng = Rng::stream(seed, "script");
     let replicas = [3, 5][rng.below(2) as usize];
     let pre_vote = rng.below(2) == 0;
@@ -285,29 +282,29 @@ fn compare(seed: u64, seen: &mut Seen) {
         if let Step::Partition(into) = step {
             groups.clone_from(into);
         }
-        for side in [&mut ours as &mut dyn Side, &mut tikv] {
-            side.act(step);
-            // A few rounds, so that what was lost in a partition is sent again.
-            (0..4).for_each(|_| side.settle(&groups));
+        for cluster in [&mut ours as &mut dyn Cluster, &mut tikv] {
+            cluster.act(step);
+            // Run several rounds, so that messages lost in a partition are sent again.
+            (0..4).for_each(|_| cluster.settle(&groups));
         }
-        let ours = ours.shown();
-        let tikv = tikv.shown();
+        let ours = ours.states();
+        let tikv = tikv.states();
         assert_eq!(ours, tikv, "seed {seed}, after step {number}, {step:?} (left ours, right TiKV's)");
         let up: Vec<_> = ours.into_iter().flatten().collect();
-        let leaders = up.iter().filter(|shown| shown.leads).count();
-        seen.leaders += leaders;
-        seen.two_leaders += usize::from(leaders > 1);
-        seen.parted_logs += usize::from(up.windows(2).any(|pair| pair[0].log != pair[1].log));
-        seen.committed = seen.committed.max(up.iter().filter_map(|shown| shown.commit).max().unwrap_or(0));
+        let leaders = up.iter().filter(|state| state.is_leader).count();
+        coverage.leaders += leaders;
+        coverage.two_leaders += usize::from(leaders > 1);
+        coverage.diverged_logs += usize::from(up.windows(2).any(|pair| pair[0].log != pair[1].log));
+        coverage.committed = coverage.committed.max(up.iter().filter_map(|state| state.commit).max().unwrap_or(0));
     }
 }
 
 #[test]
 fn the_same_scripts_lead_to_the_same_terms_leaders_and_logs() {
-    let mut seen = Seen::default();
-    (0..1_000).for_each(|seed| compare(seed, &mut seen));
-    assert!(seen.leaders > 20_000, "{seen:?}");
-    assert!(seen.two_leaders > 100, "{seen:?}");
-    assert!(seen.parted_logs > 1_000, "{seen:?}");
-    assert!(seen.committed > 30, "{seen:?}");
+    let mut coverage = Coverage::default();
+    (0..1_000).for_each(|seed| compare(seed, &mut coverage));
+    assert!(coverage.leaders > 20_000, "{coverage:?}");
+    assert!(coverage.two_leaders > 100, "{coverage:?}");
+    assert!(coverage.diverged_logs > 1_000, "{coverage:?}");
+    assert!(coverage.committed > 30, "{coverage:?}");
 }
