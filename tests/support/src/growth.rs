@@ -1,29 +1,26 @@
-//! How the cost of a decision grows: instructions, as Valgrind counts them, while 1,000 and 10,000 tasks wait, and 100,000 under
-//! `--all`. Seconds would tell of the machine, and of what else it does.
+//! Measures how the cost of a policy's decision scales with 1,000 and 10,000 waiting tasks, and 100,000 under `--all`. The cost is Valgrind's instruction count, because wall time would depend on the machine and its load.
 //!
-//! A family has a module `growth` with two tests. `decides` calls [`counted`] for each of its policies at each of the
-//! [`sizes`]; the other has [`assert_no_bend`] run the first under Valgrind. `cargo test -p switchyard-policies growth --
-//! --nocapture` prints a row for every policy.
+//! Each policy family has a module `growth` with two tests. `decides` calls [`counted`] for each policy at each of the [`sizes`]; the other calls [`assert_cost_scales`], which runs `decides` under Valgrind. `cargo test -p switchyard-policies growth -- --nocapture` prints a row for every policy.
 
 use std::process::Command;
 
-/// Set for the test that runs under Valgrind.
+/// The environment variable that is set for the test that runs under Valgrind.
 const COUNTING: &str = "SWITCHYARD_GROWTH";
 
 const SIZES: [u32; 3] = [1_000, 10_000, 100_000];
 
-/// What ten times the queue may cost more: a search in a tree takes a third more steps, a look at every task ten times.
-const MOST: f64 = 2.5;
+/// The largest allowed cost ratio for a queue ten times as long. A tree search takes a third more steps, and a linear scan ten times as many.
+/*>>MAX_GROWTH_FACTOR*/ const MOST: f64 = 2.5;
 
 /// A policy whose decisions are counted.
 pub struct Row {
-    /// The policy as a scenario writes it.
+    /// The policy, in the syntax of a scenario file.
     pub policy: String,
-    /// How many waiting tasks it weighs by its definition: up to there its cost grows with the queue.
+    /// Number of waiting tasks that the policy examines by definition. Up to this queue length, its cost may grow linearly.
     pub window: u32,
 }
 
-/// How many tasks wait, ascending.
+/// Returns the queue lengths to test, in ascending order.
 pub fn sizes() -> &'static [u32] {
     if std::env::var_os(COUNTING).is_some() { counted_sizes() } else { &[100] }
 }
@@ -32,16 +29,16 @@ fn counted_sizes() -> &'static [u32] {
     &SIZES[..crate::scope::cases(2, 3)]
 }
 
-/// What is counted.
+/// Calls `decide` `iterations` times. Valgrind counts only the instructions inside this function.
 #[inline(never)]
-pub fn counted(turns: u64, turn: &mut dyn FnMut()) {
-    (0..turns).for_each(|_| turn());
-    // A call at the very end could become a jump, and the count would go on after it.
+pub fn counted(iterations: u64, decide: &mut dyn FnMut()) {
+    (0..iterations).for_each(|_| decide());
+    // Prevent a tail call, after which Valgrind would keep counting.
     std::hint::black_box(());
 }
 
-/// Runs `decides` of a family's module, which counts so many `turns` row by row, and compares the costs of each row.
-pub fn assert_no_bend(family: &str, rows: &[Row], turns: u64) {
+/// Runs the `decides` test of the caller's module under Valgrind, and asserts that no policy's cost grows too fast. That test must measure the `rows` in order, with `iterations` decisions each.
+/*>>assert_cost_scales*/ pub fn assert_no_bend(family: &str, rows: &[Row], iterations: u64) {
     if !crate::scope::has_program("valgrind") {
         return;
     }
@@ -58,27 +55,27 @@ pub fn assert_no_bend(family: &str, rows: &[Row], turns: u64) {
         .output()
         .expect("valgrind starts");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
-    let part = |number: usize| {
+    let read_cost = |number: usize| {
         let file = std::fs::read_to_string(folder.join(format!("part.{number}"))).expect("a part for each size");
         let total = file.lines().find_map(|line| line.strip_prefix("totals: ")).expect("a part has its total");
-        total.trim().parse::<u64>().expect("a number") / turns
+        total.trim().parse::<u64>().expect("a number") / iterations
     };
     let sizes = counted_sizes();
-    let mut bent = Vec::new();
-    for (place, row) in rows.iter().enumerate() {
-        let costs: Vec<_> = (1..=sizes.len()).map(|size| part(sizes.len() * place + size)).collect();
+    let mut failures = Vec::new();
+    for (row_index, row) in rows.iter().enumerate() {
+        let costs: Vec<_> = (1..=sizes.len()).map(|size| read_cost(sizes.len() * row_index + size)).collect();
         println!("{family:8} {:45} {costs:?}", row.policy);
         if bends(&costs, row.window) {
-            bent.push(format!("{}: {costs:?}", row.policy));
+            failures.push(format!("{}: {costs:?}", row.policy));
         }
     }
     std::fs::remove_dir_all(&folder).expect("it was made above");
-    assert!(bent.is_empty(), "instructions for a decision while {sizes:?} tasks wait: {bent:#?}");
+    assert!(failures.is_empty(), "instructions for a decision while {sizes:?} tasks wait: {failures:#?}");
 }
 
-fn bends(costs: &[u64], window: u32) -> bool {
-    let weighed = SIZES.map(|size| f64::from(size.min(window)));
-    (1..costs.len()).any(|size| costs[size] as f64 > costs[size - 1] as f64 * MOST * weighed[size] / weighed[size - 1])
+/*>>grows_too_fast*/ fn bends(costs: &[u64], window: u32) -> bool {
+    let examined = SIZES.map(|size| f64::from(size.min(window)));
+    (1..costs.len()).any(|size| costs[size] as f64 > costs[size - 1] as f64 * MOST * examined[size] / examined[size - 1])
 }
 
 #[test]
