@@ -1,7 +1,6 @@
-//! The browser's interfaces that the playground and the laboratory share. What a browser refuses, such as storage in a
-//! sandbox, is left undone: a page is whole without it.
+//! Browser APIs shared by the playground and the laboratory. Operations that the browser refuses, such as storage in a sandbox, are skipped, because the pages work without them.
 //!
-//! This crate must not know the simulation or Yew: the laboratory's page is small because it has no core.
+//! The crate must not depend on the simulator or on Yew: the laboratory's page is small because it does not link the core.
 
 mod document;
 mod storage;

@@ -1,16 +1,16 @@
-//! Reads the files that a reader hands to the page.
+//! Reads the files that the user opens in the page.
 
 use js_sys::Uint8Array;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 
-/// The largest file that is read, in bytes: a log of three million jobs. The core's own limits for other texts are lower.
+/// The maximum file size in bytes, enough for a log of three million jobs. The core has lower limits for other formats.
 pub const FILE_BYTES_MAX: f64 = 256e6;
 
-/// The bytes of `file`.
+/// Reads the content of `file`.
 ///
 /// # Errors
-/// It is too large, or why it could not be read.
+/// Returns an error if the file is too large or cannot be read.
 pub async fn bytes(file: File) -> Result<Vec<u8>, String> {
     if file.size() > FILE_BYTES_MAX {
         return Err("> 256 MB".to_owned());

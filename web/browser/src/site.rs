@@ -1,27 +1,27 @@
-//! Bindings to `static/header/header.js`. A page without it, such as an embed, finds nothing and keeps its files.
+//! Bindings to `static/header/header.js`. In a page without that script, such as an embed, the calls do nothing.
 
 use crate::window;
 use js_sys::{Array, Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 
-/// Searches the site. The promise gives an array of `{href, kind, title}`, the best first.
-pub fn search(words: &str) -> Option<Promise> {
-    call("find", &words.into(), &JsValue::UNDEFINED)
+/// Searches the site. The promise resolves to an array of `{href, kind, title}`, best match first.
+pub fn search(query: &str) -> Option<Promise> {
+    call("find", &query.into(), &JsValue::UNDEFINED)
 }
 
-/// Leaves the page for the program in `folder`, which opens the files. The promise fails where the browser stores nothing.
+/// Navigates to the application in `folder`, which opens `files`. The promise is rejected if browser storage is unavailable.
 pub fn hand_over(files: &Array, folder: &str) -> Option<Promise> {
     call("handOver", files, &folder.into())
 }
 
-/// Starts to encode SVG figures as `webm` or `gif`. The promise gives the function that `static/clip/clip.js` describes.
+/// Starts encoding SVG frames as `webm` or `gif`. The promise resolves to the function described in `static/clip/clip.js`.
 pub fn encode_clip(frames: &Array, format: &str) -> Option<Promise> {
     call("clip", frames, &format.into())
 }
 
-/// Has the site ask its host about a file that did not load: after a new deployment, it offers to reload.
-pub(crate) fn report_missing(address: &str) {
-    let _ = call("missing", &address.into(), &JsValue::UNDEFINED);
+/// Reports that `url` failed to load. The site then checks for a new deployment, and offers a reload if there is one.
+pub(crate) fn report_missing(url: &str) {
+    let _ = call("missing", &url.into(), &JsValue::UNDEFINED);
 }
 
 pub(crate) fn call(name: &str, first: &JsValue, second: &JsValue) -> Option<Promise> {

@@ -2,17 +2,17 @@
 
 use crate::window;
 
-/// True when the system asks for light ink on dark ground.
+/// Returns whether the system prefers a dark colour scheme.
 pub fn is_dark() -> bool {
     matches_media("(prefers-color-scheme: dark)")
 }
 
-/// True when the system asks for little motion.
+/// Returns whether the system prefers reduced motion.
 pub fn prefers_reduced_motion() -> bool {
     matches_media("(prefers-reduced-motion: reduce)")
 }
 
-/// True when a media query matches.
+/// Returns whether the media query `media` matches.
 pub fn matches_media(media: &str) -> bool {
     window().and_then(|window| window.match_media(media).ok()?).is_some_and(|query| query.matches())
 }

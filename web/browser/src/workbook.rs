@@ -1,4 +1,4 @@
-//! Reads workbooks through `static/codecs/tables.js`, whose program is fetched for the first one.
+//! Reads spreadsheet workbooks through `static/codecs/tables.js`, which fetches its wasm module on first use.
 
 use crate::{error_message, site};
 use js_sys::Reflect;
@@ -10,9 +10,9 @@ use web_sys::File;
 pub struct Sheet {
     /// The cells as CSV.
     pub text: String,
-    /// The note that names the sheet, in the page's language, if there was a choice.
+    /// A note in the page's language that names the chosen sheet, if the workbook has several.
     pub note: Option<String>,
-    /// Whether the sheet looks like a history.
+    /// Whether the sheet looks like a history of client operations.
     pub is_history: bool,
 }
 
@@ -21,10 +21,10 @@ pub fn is_zip(head: &[u8]) -> bool {
     head.starts_with(b"PK\x03\x04")
 }
 
-/// Reads the sheet with tasks, or with a history. Returns `None` if `file` is no workbook or the page has no reader.
+/// Reads the sheet that holds tasks or an operation history. Returns `None` if `file` is not a workbook or the page cannot read workbooks.
 ///
 /// # Errors
-/// Fails for a damaged workbook, and for a known file of another program.
+/// Returns an error if the workbook is damaged, or the file is recognised as another program's format.
 pub async fn read_sheet(file: &File, prefers_history: bool) -> Result<Option<Sheet>, String> {
     let Some(promise) = site::call("readSheet", file, &prefers_history.into()) else { return Ok(None) };
     let sheet = JsFuture::from(promise).await.map_err(|error| error_message(&error))?;
