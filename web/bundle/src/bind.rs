@@ -1,5 +1,4 @@
-//! The scripts around the programs, by wasm-bindgen's library. Its command line would have to be installed first, in the very
-//! version of `Cargo.lock`; the library always is of that version.
+//! Generates the JavaScript glue of the wasm programs with wasm-bindgen's library. Unlike the command-line tool, the library needs no installation and always has the version in `Cargo.lock`.
 
 use std::{fs, path::Path};
 
@@ -12,46 +11,46 @@ use xtask::{
 
 use crate::optimise::{optimise, wasm_opt};
 
-/// A program as the site has it.
+/// A wasm program with its generated bindings, ready to be written into the site.
 #[derive(Default)]
 pub struct BoundProgram {
-    /// The script around it.
+    /// The JavaScript glue code.
     pub script: String,
-    /// The script's types; only the module has them.
+    /// The TypeScript declarations. Empty except for the ES module.
     pub declarations: String,
-    /// The program.
+    /// The wasm binary.
     pub wasm: Vec<u8>,
-    /// The interpreter of scripted policies, where it lies beside the program. A page uses that of the engine.
+    /// The interpreter of scripted policies, if it ships with this program. Pages use the engine's copy.
     pub interpreter: Option<Vec<u8>>,
 }
 
 impl BoundProgram {
-    /// A hash of its files and of the script that starts it.
+    /// Returns a hash of the program's files and of its start script `start`.
     pub fn hash(&self, start: &str) -> String {
         hash(&[self.script.as_bytes(), &self.wasm, self.interpreter.as_deref().unwrap_or_default(), start.as_bytes()])
     }
 
-    /// Writes its files, whose names begin with `name`.
+    /// Writes the program's files to `folder`, with `name` as their prefix.
     ///
     /// # Errors
-    /// When one cannot be written.
+    /// Returns an error if a file cannot be written.
     pub fn write(&self, folder: &Path, name: &str) -> Result<()> {
         fs::create_dir_all(folder)?;
         let interpreter = self.interpreter.as_deref().map(|content| (SCRIPT, content));
-        for (ending, content) in
+        for (suffix, content) in
             [(".js", self.script.as_bytes()), ("_bg.wasm", &self.wasm)].into_iter().chain(interpreter)
         {
-            fs::write(folder.join(format!("{name}{ending}")), content)
-                .with_context(|| format!("cannot write {name}{ending}"))?;
+            fs::write(folder.join(format!("{name}{suffix}")), content)
+                .with_context(|| format!("cannot write {name}{suffix}"))?;
         }
         Ok(())
     }
 }
 
-/// A linked program with its script, optimised if it is for publishing.
+/// Generates the bindings of a compiled program, and optimises it in release builds.
 ///
 /// # Errors
-/// When there is no such program, or it is not what the library expects.
+/// Returns an error if the program has not been compiled or wasm-bindgen rejects it.
 pub fn bind(root: &Path, profile: Profile, program: Program) -> Result<BoundProgram> {
     let name = match program {
         Program::Module => "switchyard",
@@ -59,11 +58,11 @@ pub fn bind(root: &Path, profile: Profile, program: Program) -> Result<BoundProg
         _ => program.package(),
     };
     let linked = program.linked(root, profile);
-    // wasm-opt orders functions by their names.
+    // Keep the name section for `wasm-opt`, which orders functions by name.
     let has_names = wasm_opt(profile).is_some();
-    // What was written of the same program is used again.
+    // Earlier output in this folder is reused if it is up to date.
     let folder = linked.with_extension(if has_names { "named" } else { "bound" });
-    let file = |ending: &str| folder.join(format!("{name}{ending}"));
+    let file = |suffix: &str| folder.join(format!("{name}{suffix}"));
     let modified = |file: &Path| fs::metadata(file).and_then(|file| file.modified()).ok();
     if modified(&file(".js")) <= modified(&linked).max(modified(&std::env::current_exe()?)) {
         let mut bindgen = Bindgen::new();
@@ -88,7 +87,7 @@ pub fn bind(root: &Path, profile: Profile, program: Program) -> Result<BoundProg
         script: fs::read_to_string(file(".js"))?,
         declarations: if program == Program::Module { fs::read_to_string(file(".d.ts"))? } else { String::new() },
         wasm: read(&file("_bg.wasm"))?,
-        // It imports nothing, and so needs no script.
+        // The interpreter has no imports, so it needs no glue code.
         interpreter: has_interpreter.then(|| read(&Program::Interpreter.linked(root, profile))).transpose()?,
     })
 }

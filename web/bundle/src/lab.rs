@@ -1,4 +1,4 @@
-//! The laboratory's files, all in `lab/`: the page out of `static/lab/`, and its program. Its workers run the engine.
+//! Writes the laboratory to `lab/`: the page from `static/lab/` and its wasm program. The laboratory's web workers run the shared engine.
 
 use std::{fs, path::Path};
 
@@ -8,15 +8,15 @@ use xtask::files::hash;
 
 use crate::{bind::BoundProgram, minify::minify_css, playground::WrittenProgram};
 
-/// The folder below the site.
+/// The laboratory's folder, relative to the site's root.
 pub const FOLDER: &str = "lab/";
-/// The page.
+/// The path of the laboratory's HTML page.
 pub const ENTRY_PAGE: &str = "lab/index.html";
-/// What the files of the page's program are called, followed by a hash.
+/// The file name prefix of the page's program, which is followed by a hash.
 pub const PAGE_PREFIX: &str = "page-";
-/// The style sheets in `static/`, which become one.
+/// The style sheets in `static/` that are concatenated into one.
 const STYLES: [&str; 4] = ["styles/tokens.css", "header/header.css", "styles/pages.css", "lab/lab.css"];
-/// What starts the page's program.
+/// The script that starts the page's program.
 const START: &str = "import init from './NAME.js';
 await init({ module_or_path: new URL('./NAME_bg.wasm', import.meta.url) });
 ";
@@ -24,14 +24,14 @@ await init({ module_or_path: new URL('./NAME_bg.wasm', import.meta.url) });
 /// Writes the laboratory into the site.
 ///
 /// # Errors
-/// When a source is missing.
+/// Returns an error if a source file is missing.
 pub fn write(root: &Path, site: &Path, page: &BoundProgram, engine: &WrittenProgram) -> Result<()> {
     let folder = site.join(FOLDER);
     fs::create_dir_all(&folder)?;
     let read =
         |file: &str| fs::read_to_string(root.join("static").join(file)).with_context(|| format!("cannot read {file}"));
-    let put = |stem: &str, ending: &str, content: &str| -> Result<String> {
-        let name = format!("{stem}-{}.{ending}", hash(&[content.as_bytes()]));
+    let write_hashed = |stem: &str, extension: &str, content: &str| -> Result<String> {
+        let name = format!("{stem}-{}.{extension}", hash(&[content.as_bytes()]));
         fs::write(folder.join(&name), content)?;
         Ok(name)
     };
@@ -40,8 +40,8 @@ pub fn write(root: &Path, site: &Path, page: &BoundProgram, engine: &WrittenProg
     fs::write(folder.join(format!("{name}_start.js")), START.replace("NAME", &name))?;
     let styles: String = STYLES.into_iter().map(read).collect::<Result<_>>()?;
     let html = read(ENTRY_PAGE)?
-        .replace("[[styles]]", &put("lab", "css", &minify_css(&styles))?)
-        .replace("[[boot]]", &put("boot", "js", &read("lab/boot.js")?)?)
+        .replace("[[styles]]", &write_hashed("lab", "css", &minify_css(&styles))?)
+        .replace("[[boot]]", &write_hashed("boot", "js", &read("lab/boot.js")?)?)
         .replace("[[page]]", &name)
         .replace("[[worker]]", &engine.name)
         .replace("[[bytes]]", &engine.bytes.to_string());
@@ -59,10 +59,10 @@ mod tests {
         write(root, &site, &BoundProgram::default(), &WrittenProgram { name: "engine".to_owned(), bytes: 7 })?;
         let page = fs::read_to_string(site.join(ENTRY_PAGE))?;
         assert!(page.contains("\"../engine_loader.js\""));
-        let named: Vec<_> = page.split("=\"./").skip(1).filter_map(|rest| rest.split('"').next()).collect();
-        assert!(named.len() == 3, "{named:?}");
-        assert!(named.iter().all(|file| site.join(FOLDER).join(file).is_file()), "{named:?}");
-        for start in named.iter().filter(|file| file.contains('_')) {
+        let referenced: Vec<_> = page.split("=\"./").skip(1).filter_map(|rest| rest.split('"').next()).collect();
+        assert!(referenced.len() == 3, "{referenced:?}");
+        assert!(referenced.iter().all(|file| site.join(FOLDER).join(file).is_file()), "{referenced:?}");
+        for start in referenced.iter().filter(|file| file.contains('_')) {
             let script = fs::read_to_string(site.join(FOLDER).join(start))?;
             let loaded: Vec<_> = script.split("'./").skip(1).filter_map(|rest| rest.split('\'').next()).collect();
             assert!(loaded.len() == 2, "{script}");

@@ -1,5 +1,4 @@
-//! The bundler: makes the files of the site out of its linked programs and its finished pages. `cargo xtask` compiles those and
-//! calls it.
+//! The bundler, which assembles the site from compiled wasm programs and generated pages. `cargo xtask` builds those and then runs it.
 
 pub mod bind;
 pub mod nesting;

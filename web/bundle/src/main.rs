@@ -53,8 +53,8 @@ fn main() -> Result<()> {
         Part::Sizes => {
             let sizes = Sizes::measure(&site)?;
             println!("\n{}", sizes.table());
-            let excess = sizes.budget_violations();
-            ensure!(excess.is_empty(), "the site is over its budget:\n{}", excess.join("\n"));
+            let violations = sizes.budget_violations();
+            ensure!(violations.is_empty(), "the site is over its budget:\n{}", violations.join("\n"));
             Ok(())
         }
     }
@@ -68,15 +68,15 @@ fn write_programs(root: &Path, site: &Path, profile: Profile) -> Result<()> {
     module::write(root, site, profile)
 }
 
-/// Fails when a file tells where on this machine it was built.
+/// Fails if a file of the site contains a path of the build machine.
 fn check_no_local_paths(root: &Path, site: &Path) -> Result<()> {
     let folders = renamed(root)?;
     for file in files(site)? {
         let content = fs::read(&file).with_context(|| format!("cannot read {}", file.display()))?;
         let content = String::from_utf8_lossy(&content);
         for (folder, _) in &folders {
-            let there = content.contains(&format!("{folder}{}", std::path::MAIN_SEPARATOR));
-            ensure!(!there, "{} tells a path of this machine: {folder}", file.display());
+            let has_local_path = content.contains(&format!("{folder}{}", std::path::MAIN_SEPARATOR));
+            ensure!(!has_local_path, "{} tells a path of this machine: {folder}", file.display());
         }
     }
     Ok(())

@@ -1,25 +1,24 @@
-//! Scripts and style sheets without their comments and their indentation.
+//! Minifies scripts and style sheets by removing comments and indentation.
 
 use crate::nesting::flatten;
 
-/// A script without indentation, empty lines and lines of comment. In none of the site's does a string have any that count.
+/// Removes indentation, empty lines and comment lines from `script`. No string literal in the site's scripts depends on these.
 pub fn minify_script(script: &str) -> String {
     let lines = script.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with("//"));
     lines.flat_map(|line| [line, "\n"]).collect()
 }
 
-/// A text without its comments.
+/// Removes the comments delimited by `opening` and `closing` from `text`.
 pub fn strip_comments(text: &str, opening: &str, closing: &str) -> String {
     text.split(closing).map(|part| part.split_once(opening).map_or(part, |(code, _)| code)).collect()
 }
 
-/// A style sheet without comments, indentation and the spaces around punctuation. No string in the page's sheets has any of these.
-/// Nested rules are flattened.
+/// Removes comments, indentation and spaces around punctuation from `sheet`, and flattens nested rules. No string literal in the site's style sheets contains any of these.
 pub fn minify_css(sheet: &str) -> String {
     let code = strip_comments(sheet, "/*", "*/");
     let lines = code.lines().map(str::trim).filter(|line| !line.is_empty()).flat_map(|line| [line, "\n"]).collect();
-    let tight = [("; }", "}"), (" { ", "{"), ("; ", ";"), (": ", ":"), (", ", ","), (" {\n", "{"), ("}\n", "}")];
-    flatten(&tight.into_iter().fold(lines, |sheet: String, (wide, narrow)| sheet.replace(wide, narrow)))
+    let replacements = [("; }", "}"), (" { ", "{"), ("; ", ";"), (": ", ":"), (", ", ","), (" {\n", "{"), ("}\n", "}")];
+    flatten(&replacements.into_iter().fold(lines, |sheet: String, (from, to)| sheet.replace(from, to)))
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
-//! The ES module in `dist/module/`: the simulation for scripts in pages and in Node, as a folder to be copied or installed.
+//! Writes the ES module to `dist/module/`: the simulator for scripts in pages and in Node, as a folder to copy or install.
 //!
-//! Its files have plain names: who imports them writes the names.
+//! The file names have no content hash, because users write them in their imports.
 
 use std::{fs, path::Path};
 
@@ -14,13 +14,13 @@ use xtask::{
 
 use crate::bind::bind;
 
-/// The folder below the site.
+/// The module's folder, relative to the site's root.
 pub const FOLDER: &str = "module";
 
 /// Writes the compiled module into the site.
 ///
 /// # Errors
-/// When it is not compiled, or when wasm-bindgen writes something else than it did.
+/// Returns an error if the module has not been compiled, or wasm-bindgen's output has an unexpected form.
 pub fn write(root: &Path, site: &Path, profile: Profile) -> Result<()> {
     let name = "switchyard";
     let folder = site.join(FOLDER);
@@ -43,7 +43,7 @@ pub fn write(root: &Path, site: &Path, profile: Profile) -> Result<()> {
     Ok(())
 }
 
-/// Where the program finds the interpreter of scripted policies, in a form that bundlers follow.
+/// JavaScript that locates the interpreter of scripted policies, in a form that bundlers recognise.
 const INTERPRETER: &str =
     "export const interpreter = { source: () => unmoved(new URL('switchyard_script.wasm', import.meta.url)).href };\n";
 const INTERPRETER_TYPE: &str = "
@@ -51,9 +51,9 @@ const INTERPRETER_TYPE: &str = "
 export const interpreter: { source: () => string | Uint8Array };
 ";
 
-/// Where the script looks for the program.
+/// The line of wasm-bindgen's glue code that locates the wasm file.
 const WASM_URL: &str = "module_or_path = new URL('switchyard_bg.wasm', import.meta.url);";
-/// The same where the script was moved without it.
+/// JavaScript that corrects a wasm file's URL when a bundler has moved the glue code without it.
 const URL_HELPER: &str = r#"
 // A bundler's dev server runs this script from a cache, such as node_modules/.vite/deps/, and leaves the program in the package.
 function unmoved(beside) {
@@ -61,15 +61,14 @@ function unmoved(beside) {
 }
 "#;
 
-/// The script, which finds its program behind a bundler's dev server, too.
+/// Patches the glue code so that it also finds its wasm file behind a bundler's dev server.
 fn patch_wasm_url(script: &str) -> Result<String> {
     ensure!(script.matches(WASM_URL).count() == 1, "wasm-bindgen wrote another script than before");
-    let found = WASM_URL.replace("= new URL(", "= unmoved(new URL(").replace(");", "));");
-    Ok(script.replace(WASM_URL, &found) + URL_HELPER)
+    let patched = WASM_URL.replace("= new URL(", "= unmoved(new URL(").replace(");", "));");
+    Ok(script.replace(WASM_URL, &patched) + URL_HELPER)
 }
 
-/// The declarations without the program's own exports, which are internal and say `any`, and without what only the
-/// newest libraries of TypeScript know: others would fail on it.
+/// Removes the raw wasm exports, which are internal and typed `any`, from the declarations. Also removes `Symbol.dispose`, which only the newest TypeScript libraries accept.
 fn public_declarations(declarations: &str) -> Result<String> {
     const OPENING: &str = "export interface InitOutput {\n    readonly memory: WebAssembly.Memory;\n";
     let (before, rest) =

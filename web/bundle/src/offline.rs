@@ -1,6 +1,4 @@
-//! Offline support (a progressive web app): a service worker that knows every file by its digest, a manifest with icons, and
-//! lines in each page that lead to them. Their sources are in `static/offline/`. The header's scripts come with them, since
-//! the search too needs the finished site.
+//! Adds offline support (a progressive web app): a service worker that lists every file with its digest, a manifest with icons, and tags in each page that load them. The sources are in `static/offline/`. The header's scripts are added here too, because the search also needs the finished site.
 
 use std::{collections::BTreeMap, fs, path::Path};
 
@@ -24,43 +22,42 @@ use crate::{
 };
 
 const SOURCES: &str = "static/offline";
-/// What is copied as it is; the logo lies one folder above.
+/// The files that are copied unchanged, relative to `SOURCES`.
 const COPIED: [&str; 5] = ["icon-192.png", "icon-512.png", "../logo.svg", "maskable-512.png", "manifest.webmanifest"];
 /// The scripts, below `static/`. Every page fetches the first two.
 const SCRIPTS: [&str; 5] =
     ["offline/offline.js", "header/header.js", "header/version.js", "header/search.js", "header/handover.js"];
 const WORKER: &str = "sw.js";
-/// The worker's lists alone, from which SCORM packages are made: some hosts, `cargo xtask serve` among them, have no worker.
+/// A copy of the service worker's file lists, used to build SCORM packages. Some hosts, including `cargo xtask serve`, have no service worker.
 const LISTS: &str = "files.txt";
-/// The pages that start the program.
+/// The pages that start the playground's wasm program.
 const ENTRY_PAGES: [&str; 2] = ["play/index.html", "embed/index.html"];
-/// What the files of the program are called first of all.
+/// The file name prefix of the wasm programs.
 const PROGRAM_PREFIX: &str = "switchyard-";
-/// Where the books are.
+/// The folders of the documentation books.
 const BOOKS: [&str; 4] = ["learn/", "reference/", "manual/", "embed/guide/"];
-/// How a page that brings its icon along begins to.
+/// The start of an inline icon's tag.
 const ICON: &str = "<link rel=\"icon\" href=\"data:";
-/// The folders of what there is to read.
+/// The names of the per-language content folders.
 const LANGUAGES: [&str; 2] = ["en", "zh"];
-/// The folders that few visits need. They are kept when the line is idle.
+/// The folders that few visits need. They are cached when the network is idle.
 const IDLE_CACHED: [&str; 4] = ["embed/stills/", "manual/nodes/", "clip/", "scorm/"];
-/// Files that no page loads, and encoders that few readers ever need.
+/// Paths that are never cached: files that no page loads, and encoders that few users need.
 const UNCACHED: [&str; 9] =
     ["LICENSE-", "module/", "codecs/", "learn/scenarios/", SHOTS, WORKER, LISTS, PLAIN_SCRIPT, HEADERS_FILE];
 
 fn is_uncached(name: &str) -> bool {
-    // Stills of subjects are for snippets in other people's pages, and the gallery can be read without its thumbnails.
+    // `*.subject.svg` stills serve snippets in third-party pages, and the gallery is usable without its thumbnails.
     let is_still = name.ends_with(".subject.svg") || name.starts_with("scenarios/") && name.ends_with(".svg");
-    // The teacher's tools load the ES module.
-    // What is kept of a program is its unpacked content.
-    let is_spare = is_still || packed::is_packing_output(name);
-    is_spare || UNCACHED.iter().any(|apart| name.starts_with(apart)) && !sizes::MODULE_FILES.contains(&name)
+    // Programs are cached in decompressed form. The ES module is cached because the teacher's tools load it.
+    let is_optional = is_still || packed::is_packing_output(name);
+    is_optional || UNCACHED.iter().any(|prefix| name.starts_with(prefix)) && !sizes::MODULE_FILES.contains(&name)
 }
 
-/// Adds what is needed to the finished site.
+/// Adds offline support to the finished site in `dist`.
 ///
 /// # Errors
-/// When a page has another head or policy than they have.
+/// Returns an error if a page's `<head>` or Content Security Policy has an unexpected form.
 pub fn write(root: &Path, dist: &Path) -> Result<()> {
     for name in COPIED {
         let to = dist.join(name.trim_start_matches("../"));
@@ -70,7 +67,7 @@ pub fn write(root: &Path, dist: &Path) -> Result<()> {
         let name = script.rsplit('/').next().unwrap_or(script);
         fs::write(dist.join(name), minify_script(&fs::read_to_string(root.join("static").join(script))?))?;
     }
-    for file in files(dist)?.iter().filter(|file| file.extension().is_some_and(|ending| ending == "html")) {
+    for file in files(dist)?.iter().filter(|file| file.extension().is_some_and(|extension| extension == "html")) {
         let name = file.strip_prefix(dist)?.to_string_lossy().replace('\\', "/");
         if is_uncached(&name) {
             continue;
@@ -81,10 +78,10 @@ pub fn write(root: &Path, dist: &Path) -> Result<()> {
     write_worker(root, dist)
 }
 
-/// Writes the worker, which lists the files of the site as they are now.
+/// Writes the service worker, with a list of the site's current files.
 ///
 /// # Errors
-/// When there is no playground among them.
+/// Returns an error if the site has no playground page.
 pub fn write_worker(root: &Path, dist: &Path) -> Result<()> {
     let mut listed = Vec::new();
     for file in files(dist)? {
@@ -99,27 +96,26 @@ pub fn write_worker(root: &Path, dist: &Path) -> Result<()> {
     Ok(fs::write(dist.join(WORKER), lists + &worker)?)
 }
 
-/// The page with the lines that lead to the manifest and the script; an embedded figure, and a page that only
-/// leads on, stay as they are.
+/// Adds the tags that load the manifest and the offline scripts to `page`. Embedded figures and redirect pages are returned unchanged.
 fn make_installable(name: &str, page: &str) -> Result<String> {
-    // Style sheets name the attribute, too.
+    // Check only the `<html>` tag, because style sheets mention `data-embed` too.
     let root = page.split_once("<html").and_then(|(_, rest)| rest.split_once('>')).map_or("", |(root, _)| root);
     if root.contains("data-embed") || !page.contains("connect-src 'self'") {
         return Ok(page.to_owned());
     }
-    let up = "../".repeat(name.matches('/').count());
-    let mut lines = format!("<link rel=\"manifest\" href=\"{up}manifest.webmanifest\">\n");
-    // Books are read in a browser, and weigh enough.
+    let to_root = "../".repeat(name.matches('/').count());
+    let mut lines = format!("<link rel=\"manifest\" href=\"{to_root}manifest.webmanifest\">\n");
+    // Books omit these tags: they are read in a browser and are large enough already.
     if !BOOKS.iter().any(|book| name.starts_with(book)) {
         lines += &format!(
-            r##"<link rel="apple-touch-icon" href="{up}icon-192.png">
+            r##"<link rel="apple-touch-icon" href="{to_root}icon-192.png">
 <meta name="theme-color" content="#faf9f6" media="(prefers-color-scheme: light)">
 <meta name="theme-color" content="#12151b" media="(prefers-color-scheme: dark)">
 "##
         );
     }
     for script in ["offline.js", "header.js"] {
-        lines += &format!("<script type=\"module\" src=\"{up}{script}\"></script>\n");
+        lines += &format!("<script type=\"module\" src=\"{to_root}{script}\"></script>\n");
     }
     lines += "</head>";
     let policy = "connect-src 'self'; manifest-src 'self';";
@@ -128,23 +124,23 @@ fn make_installable(name: &str, page: &str) -> Result<String> {
         "it has no head or no policy as expected"
     );
     let page = page.replacen("</head>", &lines, 1).replacen("connect-src 'self';", policy, 1);
-    // One icon for all, which is fetched once.
+    // Replace an inline icon by the shared one, which is fetched only once.
     Ok(match page.split_once(ICON).and_then(|(before, rest)| Some((before, rest.split_once('"')?.1))) {
-        Some((before, after)) => format!("{before}<link rel=\"icon\" href=\"{up}logo.svg\"{after}"),
+        Some((before, after)) => format!("{before}<link rel=\"icon\" href=\"{to_root}logo.svg\"{after}"),
         None => page,
     })
 }
 
-/// The lists that the worker begins with.
+/// Returns the JavaScript that precedes the service worker: the version, and the files with their digests by cache group.
 fn cache_lists(files: &[(String, Vec<u8>)]) -> Result<String> {
-    let door = files.iter().find(|(name, _)| name == ENTRY_PAGES[0]).context("there is a playground")?;
-    let door = String::from_utf8_lossy(&door.1);
-    // What the playground names at the top of the site and no other page does.
+    let playground = files.iter().find(|(name, _)| name == ENTRY_PAGES[0]).context("there is a playground")?;
+    let playground = String::from_utf8_lossy(&playground.1);
+    // Find the top-level files that only the playground references.
     let others: Vec<_> =
         files.iter().filter(|(name, _)| name.ends_with(".html") && !ENTRY_PAGES.contains(&&**name)).collect();
-    let named = |name: &str| {
+    let is_playground_only = |name: &str| {
         let by_others = || others.iter().any(|(_, page)| String::from_utf8_lossy(page).contains(name));
-        !name.contains('/') && !name.ends_with(".html") && door.contains(name) && !by_others()
+        !name.contains('/') && !name.ends_with(".html") && playground.contains(name) && !by_others()
     };
     let group = |name: &str| match name {
         _ if ENTRY_PAGES.contains(&name) => "doors",
@@ -155,7 +151,7 @@ fn cache_lists(files: &[(String, Vec<u8>)]) -> Result<String> {
         lab::ENTRY_PAGE => "labDoor",
         _ if sizes::MODULE_FILES.contains(&name) => "module",
         _ if name.starts_with(lab::FOLDER) => "lab",
-        _ if name.starts_with(PROGRAM_PREFIX) || named(name) => "program",
+        _ if name.starts_with(PROGRAM_PREFIX) || is_playground_only(name) => "program",
         _ => LANGUAGES.iter().find(|folder| format!("/{name}").contains(&format!("/{folder}/"))).unwrap_or(&"shared"),
     };
     let mut groups: BTreeMap<_, String> =
@@ -164,14 +160,14 @@ fn cache_lists(files: &[(String, Vec<u8>)]) -> Result<String> {
             .chain(&LANGUAGES)
             .map(|name| (*name, String::new()))
             .collect();
-    let mut all = Sha256::new();
+    let mut version_hasher = Sha256::new();
     for (name, content) in files {
         let digest = Sha256::digest(content);
-        all.update(digest);
+        version_hasher.update(digest);
         *groups.entry(group(name)).or_default() +=
             &format!("    [\"{name}\", \"sha256-{}\"],\n", STANDARD.encode(digest));
     }
-    let version: String = all.finalize().iter().take(8).map(|byte| format!("{byte:02x}")).collect();
+    let version: String = version_hasher.finalize().iter().take(8).map(|byte| format!("{byte:02x}")).collect();
     let groups: String = groups.iter().map(|(name, files)| format!("  {name}: [\n{files}  ],\n")).collect();
     Ok(format!("const VERSION = \"{version}\";\nconst FILES = {{\n{groups}}};\n"))
 }
@@ -183,7 +179,7 @@ mod tests {
     const HEAD: &str = "<meta content=\"connect-src 'self'; base-uri 'none'\"></head>";
 
     #[test]
-    fn each_page_leads_to_the_manifest_from_where_it_is() -> Result<()> {
+    fn page_links_to_the_manifest_by_a_relative_path() -> Result<()> {
         let page = make_installable("learn/en/queues.html", HEAD)?;
         assert!(page.contains("href=\"../../manifest.webmanifest\""));
         assert!(page.contains("src=\"../../offline.js\""));
@@ -200,7 +196,7 @@ mod tests {
     }
 
     #[test]
-    fn the_program_is_listed_apart_from_what_pages_need() -> Result<()> {
+    fn cache_lists_group_files_by_purpose() -> Result<()> {
         let file = |name: &str, content: &str| (name.to_owned(), content.as_bytes().to_vec());
         let mut files = vec![
             file("embed/index.html", "../boot.js"),
@@ -227,7 +223,7 @@ mod tests {
             rare: embed/stills/a.svg script: switchyard-engine_script.wasm shared: index.html icon.png single: embed/offline.tpl
             zh: zh/index.html";
         assert_eq!(names, expected.split_whitespace().collect::<Vec<_>>());
-        // The digest of nothing.
+        // The SHA-256 digest of an empty file.
         assert!(text.contains("[\"boot.js\", \"sha256-47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU=\"]"), "{text}");
         files[2].1.push(b'x');
         assert_ne!(cache_lists(&files)?.lines().next(), text.lines().next(), "another file is another version");

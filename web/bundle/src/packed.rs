@@ -1,5 +1,4 @@
-//! The packed copies of the playground and the engine, and their decoder. Only the published site has them; the loader takes the
-//! plain program wherever a host does not send them.
+//! Writes LZMA2-compressed copies of the playground and the engine, and their decoder. Only the published site has them; the loader falls back to the uncompressed program if a host does not serve them.
 
 use std::{fs, path::Path};
 
@@ -11,15 +10,15 @@ use xtask::{
 
 use crate::optimise::optimise;
 
-/// What follows the name of a program in the name of its copy.
+/// The suffix of a compressed copy's file name.
 pub const EXTENSION: &str = ".lzma2";
-/// What the name of the decoder begins with.
+/// The prefix of the decoder's file name.
 pub const UNPACKER_PREFIX: &str = "unpack-";
 
-/// Writes the decoder, and returns its name; `None` for a build that packs nothing.
+/// Writes the decoder and returns its file name, or `None` in a development build, which compresses nothing.
 ///
 /// # Errors
-/// When it is not compiled, or cannot be written.
+/// Returns an error if the decoder has not been compiled or cannot be written.
 pub fn write_unpacker(root: &Path, site: &Path, profile: Profile) -> Result<Option<String>> {
     if profile == Profile::Dev {
         return Ok(None);
@@ -30,15 +29,15 @@ pub fn write_unpacker(root: &Path, site: &Path, profile: Profile) -> Result<Opti
     Ok(Some(name))
 }
 
-/// Writes the packed copy of the program whose files begin with `name`.
+/// Writes the compressed copy of the program whose file names begin with `name`.
 ///
 /// # Errors
-/// When it cannot be written.
+/// Returns an error if the file cannot be written.
 pub fn write(site: &Path, name: &str, program: &[u8]) -> Result<()> {
     Ok(fs::write(site.join(format!("{name}_bg.wasm{EXTENSION}")), switchyard_unpack::pack(program)?)?)
 }
 
-/// True for the files that this module writes.
+/// Returns whether `name` is a file that this module writes.
 pub fn is_packing_output(name: &str) -> bool {
     name.ends_with(EXTENSION) || name.starts_with(UNPACKER_PREFIX)
 }

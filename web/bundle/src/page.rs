@@ -1,6 +1,4 @@
-//! The playground's page out of `static/index.html`, as trunk reads it: what is marked `data-trunk` becomes a file of the
-//! site with a hash in its name, or a part of the page. So the same page is served by trunk, where it is installed, and
-//! needs nothing that is not. All style sheets become one file: one request, and a third less when packed.
+//! Builds the playground's page from `static/index.html`, following Trunk's conventions: each element marked `data-trunk` becomes a content-hashed file or a part of the page. Trunk can therefore serve the same source, but is not required. All style sheets are merged into one file, which takes one request and is a third smaller when compressed.
 
 use std::{fs, path::Path};
 
@@ -11,24 +9,23 @@ use xtask::files::hash;
 use crate::minify::{minify_css, minify_script, strip_comments};
 use crate::playground::WrittenProgram;
 
-/// Where the page and its files are.
+/// The folder with the page and its assets.
 const SOURCES: &str = "static";
-/// How an element says that it is for the bundler.
+/// The attribute that marks an element for the bundler.
 const MARK: &str = "data-trunk";
-/// What trunk replaces by a nonce of its own server. A static site has the same for every visitor, so that it would protect
-/// from nothing; it needs none, as all its scripts are files.
+/// The placeholder that Trunk's server replaces with a CSP nonce. It is removed here: a static site's nonce would be the same for every visitor and protect nothing, and the page has no inline scripts.
 const NONCE: &str = " 'nonce-{{NONCE}}'";
 /// The folder of the scripts that load the program. Trunk copies it; here they become one file.
 const LOADER: &str = "loader";
-/// Where the loader names the decoder of packed programs.
+/// The line of the loader into which the name of the wasm decompressor is inserted.
 const NO_UNPACKER: &str = "const UNPACKER = \"\";";
-/// Where the page says how its background worker is started.
+/// The URL of the web worker's script in the source page.
 const WORKER: &str = "\"./switchyard-engine_loader.js\"";
 
-/// The page, with its files written into `site`. `worker` is what the names of the engine's files begin with.
+/// Writes the page's assets into `site` and returns its HTML. `worker` is the prefix of the engine's file names.
 ///
 /// # Errors
-/// When a file is missing, or the page has something for trunk that is not known here.
+/// Returns an error if a file is missing or the page has an unsupported Trunk directive.
 pub fn write(
     root: &Path,
     site: &Path,
@@ -39,14 +36,14 @@ pub fn write(
     let WrittenProgram { name: program, bytes } = program;
     let sources = root.join(SOURCES);
     let read = |file: &str| fs::read_to_string(sources.join(file)).with_context(|| format!("cannot read {file}"));
-    let put_as = |file: &str, content: String| -> Result<String> {
-        let (stem, ending) = base_name(file).rsplit_once('.').context("a file has an ending")?;
-        let name = format!("{stem}-{}.{ending}", hash(&[content.as_bytes()]));
+    let write_hashed = |file: &str, content: String| -> Result<String> {
+        let (stem, extension) = base_name(file).rsplit_once('.').context("a file has an ending")?;
+        let name = format!("{stem}-{}.{extension}", hash(&[content.as_bytes()]));
         fs::write(site.join(&name), content)?;
         Ok(name)
     };
-    let put = |file: &str| put_as(file, read(file)?);
-    let start = put_as("start.js", loader(root, &["unpack.js", "download.js", "waiting.js", "start.js"], unpacker)?)?;
+    let copy_hashed = |file: &str| write_hashed(file, read(file)?);
+    let start = write_hashed("start.js", loader(root, &["unpack.js", "download.js", "waiting.js", "start.js"], unpacker)?)?;
     let mut styles = String::new();
     let page = replace_marked(&read("index.html")?, |tag| {
         let file = || attribute(tag, "href").with_context(|| format!("{tag} names no file"));
@@ -55,7 +52,7 @@ pub fn write(
                 styles += &minify_css(&read(file()?)?);
                 String::new()
             }
-            (Some("icon"), _) => format!("<link rel=\"icon\" href=\"./{}\"/>", put(file()?)?),
+            (Some("icon"), _) => format!("<link rel=\"icon\" href=\"./{}\"/>", copy_hashed(file()?)?),
             (Some("copy-dir"), _) if file()? == LOADER => String::new(),
             (Some("copy-file"), _) => {
                 fs::copy(sources.join(file()?), site.join(base_name(file()?))).map(|_| String::new())?
@@ -66,31 +63,31 @@ pub fn write(
                  data-bytes=\"{bytes}\" data-gallery></script>"
             ),
             (None, Some(script)) => {
-                format!("<script src=\"./{}\"></script>", put_as(script, minify_script(&read(script)?))?)
+                format!("<script src=\"./{}\"></script>", write_hashed(script, minify_script(&read(script)?))?)
             }
             _ => bail!("static/index.html has something for trunk that `cargo xtask` does not know: {tag}"),
         })
     })?;
-    for there in [NONCE, WORKER, "</head>"] {
-        ensure!(page.matches(there).count() == 1, "static/index.html has no {there}, or more than one");
+    for expected in [NONCE, WORKER, "</head>"] {
+        ensure!(page.matches(expected).count() == 1, "static/index.html has no {expected}, or more than one");
     }
-    let styles = put_as("playground.css", styles)?;
-    // Chromium does not look past a script in a page whose policy is a meta element: what the first paint needs is asked for before.
-    let early = format!(
+    let styles = write_hashed("playground.css", styles)?;
+    // Chromium's preload scanner stops at a script if the CSP is in a meta element, so request the files for the first paint before the first script.
+    let preloads = format!(
         "<link rel=\"preload\" href=\"./{styles}\" as=\"style\"><link rel=\"modulepreload\" href=\"./{start}\"><script"
     );
     let page = minify_script(&strip_comments(&page, "<!--", "-->"))
         .replace(NONCE, "")
         .replace(WORKER, &format!("\"./{worker}_loader.js\""));
     Ok(page
-        .replacen("<script", &early, 1)
+        .replacen("<script", &preloads, 1)
         .replace("</head>", &format!("<link rel=\"stylesheet\" href=\"./{styles}\"/></head>")))
 }
 
-/// Modules of the loader as one script, without their imports and exports: each request takes a round trip.
+/// Concatenates the loader's `modules` into one script without imports and exports, which saves a round trip per module.
 ///
 /// # Errors
-/// When one is missing.
+/// Returns an error if a module is missing.
 pub fn loader(root: &Path, modules: &[&str], unpacker: Option<&str>) -> Result<String> {
     let mut script = String::new();
     for name in modules {
@@ -109,27 +106,27 @@ fn base_name(path: &str) -> &str {
     path.rsplit('/').next().unwrap_or(path)
 }
 
-/// The page with something else in the place of each marked element.
-fn replace_marked(page: &str, mut by: impl FnMut(&str) -> Result<String>) -> Result<String> {
+/// Replaces each element marked `data-trunk` with the result of calling `replace` on its tag.
+fn replace_marked(page: &str, mut replace: impl FnMut(&str) -> Result<String>) -> Result<String> {
     let mut out = String::new();
     let mut rest = page;
     while let Some(mark) = rest.find(MARK) {
         let start = rest[..mark].rfind('<').context("an element begins before its attributes")?;
         let end = mark + rest[mark..].find('>').context("an element has an end")? + 1;
         out += &rest[..start];
-        out += &by(&rest[start..end])?;
+        out += &replace(&rest[start..end])?;
         rest = &rest[end..];
         rest = rest.strip_prefix("</script>").unwrap_or(rest);
     }
     Ok(out + rest)
 }
 
-/// The value of an attribute of a tag.
+/// Returns the value of the attribute `name` in `tag`.
 pub fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
     let opening = format!("{name}=\"");
-    let own = |(at, _): &(usize, &str)| tag[..*at].ends_with(char::is_whitespace);
-    let (at, _) = tag.match_indices(&opening).find(own)?;
-    tag[at + opening.len()..].split('"').next()
+    let starts_attribute = |(offset, _): &(usize, &str)| tag[..*offset].ends_with(char::is_whitespace);
+    let (offset, _) = tag.match_indices(&opening).find(starts_attribute)?;
+    tag[offset + opening.len()..].split('"').next()
 }
 
 #[cfg(test)]
@@ -137,18 +134,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn marked_elements_are_replaced_with_all_that_they_are() -> Result<()> {
+    fn marked_elements_are_replaced_including_closing_tags() -> Result<()> {
         let page = "<a>\n<link\n  data-trunk\n  rel=\"css\" data-href=\"x\"\n  href=\"a.css\" /><script data-trunk src=\"b.js\"></script><p>";
         let mut seen = Vec::new();
-        let made = replace_marked(page, |tag| {
+        let replaced = replace_marked(page, |tag| {
             seen.push(
-                [attribute(tag, "rel"), attribute(tag, "href"), attribute(tag, "src")].map(|it| it.map(str::to_owned)),
+                [attribute(tag, "rel"), attribute(tag, "href"), attribute(tag, "src")].map(|value| value.map(str::to_owned)),
             );
             Ok("!".to_owned())
         })?;
-        assert_eq!(made, "<a>\n!!<p>");
-        let told = |text: &str| Some(text.to_owned());
-        assert_eq!(seen, [[told("css"), told("a.css"), None], [None, None, told("b.js")]]);
+        assert_eq!(replaced, "<a>\n!!<p>");
+        let some = |text: &str| Some(text.to_owned());
+        assert_eq!(seen, [[some("css"), some("a.css"), None], [None, None, some("b.js")]]);
         Ok(())
     }
 
@@ -158,16 +155,16 @@ mod tests {
         fs::create_dir_all(&site)?;
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).context("the workspace")?;
         let page = write(root, &site, &WrittenProgram { name: "program-0a".to_owned(), bytes: 7 }, "worker-0b", None)?;
-        for there in ["data-bytes=\"7\"", "\"./worker-0b_loader.js\"", "data-wasm=\"./program-0a_bg.wasm\""] {
-            assert!(page.contains(there), "{there}");
+        for expected in ["data-bytes=\"7\"", "\"./worker-0b_loader.js\"", "data-wasm=\"./program-0a_bg.wasm\""] {
+            assert!(page.contains(expected), "{expected}");
         }
         assert!(!page.contains(MARK));
         assert!(!page.contains("nonce"));
         assert!(!page.contains("{{"));
         assert!(page.find("start-") < page.find("<script"));
-        let named = crate::sizes::blocking_files(&page);
-        assert!(named.len() == 3, "{named:?}");
-        assert!(named.iter().all(|file| site.join(file).is_file()), "{named:?}");
+        let blocking = crate::sizes::blocking_files(&page);
+        assert!(blocking.len() == 3, "{blocking:?}");
+        assert!(blocking.iter().all(|file| site.join(file).is_file()), "{blocking:?}");
         Ok(fs::remove_dir_all(site)?)
     }
 }

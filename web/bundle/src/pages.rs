@@ -1,15 +1,14 @@
-//! The pages that run the program, each a folder below its files: `play/`, and `embed/`, which is the same page said to be a
-//! figure in another page. What is left at the top is the site's own first page, which the site generator writes.
+//! Writes the two pages that run the playground's program, each one folder below the assets: `play/`, and `embed/`, which is the same page marked as an embedded figure. The landing page at the root is written by the site generator.
 
 use std::{fs, path::Path};
 
 use anyhow::{Result, ensure};
 use xtask::server::SITE_HEADERS;
 
-/// Writes `play/index.html` and `embed/index.html`, the page whose files lie above.
+/// Writes `page` as `play/index.html` and `embed/index.html`, together with [`HEADERS_FILE`] and [`PLAIN_SCRIPT`].
 ///
 /// # Errors
-/// When the page is another than before, or the figure's script is.
+/// Returns an error if the page or `figure.js` has an unexpected form.
 pub fn write(dist: &Path, page: &str) -> Result<()> {
     for (name, page) in [("play", subfolder_page(page)?), ("embed", embed_page(page)?)] {
         let folder = dist.join(name);
@@ -22,10 +21,10 @@ pub fn write(dist: &Path, page: &str) -> Result<()> {
 
 /// The file that asks some hosts, Netlify among them, to send [`SITE_HEADERS`]. They do not serve it.
 pub const HEADERS_FILE: &str = "_headers";
-/// The figure's script for pages of others, as a plain script.
+/// The file name of the figure's script for third-party pages, which is a classic script instead of a module.
 pub const PLAIN_SCRIPT: &str = "embed.js";
 
-/// A module as a plain script, which browsers take from any host, whatever headers that host sends.
+/// Converts an ES module to a classic script, which browsers load from any host regardless of CORS headers.
 fn to_plain_script(module: &str) -> Result<String> {
     const META_URL: &str = "import.meta.url";
     let code = crate::minify::minify_script(module);
@@ -39,17 +38,17 @@ fn to_plain_script(module: &str) -> Result<String> {
     ))
 }
 
-/// The page as it is one folder below.
+/// Adjusts the relative URLs of `page` for use one folder below the assets.
 fn subfolder_page(page: &str) -> Result<String> {
     ensure!(!page.contains("=\"/"), "the page names files from the root of its host");
     Ok(page.replace("=\"./", "=\"../"))
 }
 
-/// The same, as a figure.
+/// Returns the variant of `page` for the `embed/` folder.
 fn embed_page(page: &str) -> Result<String> {
     ensure!(page.contains("<html lang=\"en\">"), "the page does not begin as it did");
     let page = subfolder_page(page)?.replace("<html lang=\"en\">", "<html lang=\"en\" data-embed>");
-    // It is for other pages to show, not for searchers to find.
+    // The page is meant for embedding, so hide it from search engines.
     Ok(page.replace(
         "<meta charset=\"utf-8\" />",
         "<meta charset=\"utf-8\" />\n    <meta name=\"robots\" content=\"noindex\" />",
@@ -61,7 +60,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_page_below_names_the_same_files() -> Result<()> {
+    fn embed_page_references_assets_in_the_parent_folder() -> Result<()> {
         let page =
             "<html lang=\"en\"><meta charset=\"utf-8\" /><script src=\"./a.js\"></script><meta content=\"./w.js\">";
         let embedded = embed_page(page)?;

@@ -1,5 +1,4 @@
-//! The playground's files, and the engine's. All names have a hash of the content, so a page never meets a program of another
-//! version.
+//! Writes the files of the playground and the engine. Their names contain a content hash, so a page never loads a program of another version.
 
 use std::{fs, path::Path};
 
@@ -8,25 +7,25 @@ use xtask::programs::{Profile, Program};
 
 use crate::{bind::bind, minify::minify_script, packed, page, pages};
 
-/// What follows the loader's `download.js` in a worker. A promise that fails there tells the page nothing; a reported error does.
+/// The script that follows the loader's `download.js` in a web worker. It calls `reportError`, because a rejected promise would not reach the page.
 const START_ENGINE: &str = "importScripts('./NAME.js');
 compiled(new URL('./NAME_bg.wasm', location.href).href)
 .then((module) => wasm_bindgen({ module_or_path: module }))
 .catch((error) => reportError(error));
 ";
 
-/// A program that is written into the site.
+/// A program that has been written into the site.
 pub struct WrittenProgram {
-    /// What the names of its files begin with.
+    /// The prefix of the program's file names.
     pub name: String,
-    /// The length of its wasm.
+    /// The size of the wasm binary in bytes.
     pub bytes: usize,
 }
 
-/// Writes the program of the workers into `site`.
+/// Writes the engine, which the web workers run, into `site`.
 ///
 /// # Errors
-/// When it is not compiled.
+/// Returns an error if the engine has not been compiled.
 pub fn write_engine(root: &Path, site: &Path, profile: Profile) -> Result<WrittenProgram> {
     let mut engine = bind(root, profile, Program::Engine)?;
     engine.script = minify_script(&engine.script);
@@ -41,10 +40,10 @@ pub fn write_engine(root: &Path, site: &Path, profile: Profile) -> Result<Writte
     Ok(WrittenProgram { name, bytes: engine.wasm.len() })
 }
 
-/// Writes the pages that run the playground's program into `site`, with all that they load but the `engine`.
+/// Writes the pages that run the playground's program into `site`, with all their assets except the engine.
 ///
 /// # Errors
-/// When it is not compiled.
+/// Returns an error if the playground has not been compiled.
 pub fn write_page(root: &Path, site: &Path, profile: Profile, engine: &str) -> Result<()> {
     let mut program = bind(root, profile, Program::Page)?;
     program.script = minify_script(&program.script);

@@ -1,8 +1,6 @@
 //! The single-file export of a figure, and its download sizes.
 //!
-//! `embed/offline.tpl` is a page of HTML with the styles, the scripts and the packed program of `embed/`, and gaps where a
-//! run belongs; `web/picture/src/embed/offline.rs` fills them. Its policy names scripts and styles by their hashes, so that nothing that
-//! is filled in runs, and allows no connection at all. `embed/sizes.json` is what the playground tells of sizes.
+//! `embed/offline.tpl` is an HTML template with the styles, scripts and compressed program of `embed/`, and placeholders for a run, which `web/picture/src/embed/offline.rs` fills in. Its Content Security Policy allows scripts and styles only by hash, so that inserted content cannot execute, and forbids all connections. `embed/sizes.json` holds the download sizes that the playground displays.
 
 use std::{fs, path::Path};
 
@@ -19,49 +17,49 @@ use crate::{
     pages, sizes,
 };
 
-/// The page's path in the site.
+/// The template's path in the site.
 pub const TEMPLATE: &str = "embed/offline.tpl";
-/// Starts the program that lies in the page.
+/// The script that decompresses and starts the inlined program.
 const START: &str = concat!(include_str!("../../../static/loader/unpack.js"), include_str!("single/start.js"));
 
 /// Writes `embed/offline.tpl` and `embed/sizes.json`.
 ///
 /// # Errors
-/// When `embed/` is another page than before, or a file of it is missing.
+/// Returns an error if the page in `embed/` has an unexpected form or one of its files is missing.
 pub fn write(root: &Path, dist: &Path, profile: Profile) -> Result<()> {
     let page = text(dist, "embed/index.html")?;
-    let within = |file: &str| sizes::resolve_path("embed", file);
-    let files: Vec<String> = sizes::blocking_files(&page).iter().map(|file| within(file)).collect();
+    let resolve = |file: &str| sizes::resolve_path("embed", file);
+    let files: Vec<String> = sizes::blocking_files(&page).iter().map(|file| resolve(file)).collect();
     let loader = page.split('<').find(|tag| attribute(tag, "data-wasm").is_some()).context("the page has a loader")?;
-    let named = |name| attribute(loader, name).map(within).context("the loader names the program");
-    let start = named("src")?;
-    let script = named("data-script")?;
+    let loader_path = |name| attribute(loader, name).map(resolve).context("the loader names the program");
+    let start = loader_path("src")?;
+    let script = loader_path("data-script")?;
     let engine = page.split('"').find_map(|value| value.strip_suffix("_loader.js")).context("the page has a worker")?;
-    // Hosts pack as well as they can; for a program that is not published, that takes a quarter of a minute.
+    // Hosts use the best compression. That takes 15 s for an unoptimised program, so only release builds do the same.
     let level = if profile == Profile::Release { Compression::best() } else { Compression::fast() };
-    let packed = |file: &str| sizes::gzipped(&fs::read(dist.join(file))?, level);
-    let program = packed(&named("data-wasm")?)?;
-    let interpreter = packed(&(within(engine) + SCRIPT))?;
+    let gzip_file = |file: &str| sizes::gzipped(&fs::read(dist.join(file))?, level);
+    let program = gzip_file(&loader_path("data-wasm")?)?;
+    let interpreter = gzip_file(&(resolve(engine) + SCRIPT))?;
     let mut parts = match write_unpacker(root, dist, profile)? {
         Some(decoder) => {
-            let smaller = fs::read(dist.join(named("data-wasm")? + EXTENSION))?;
-            vec![("decoder", packed(&decoder)?), ("program", smaller)]
+            let lzma_program = fs::read(dist.join(loader_path("data-wasm")? + EXTENSION))?;
+            vec![("decoder", gzip_file(&decoder)?), ("program", lzma_program)]
         }
         None => vec![("program", program.clone())],
     };
     parts.push(("interpreter", interpreter));
     let template = template(dist, &files, &script, &parts)?;
-    let loaded = files.iter().chain([&start, &script]).map(|file| Ok(packed(file)?.len())).sum::<Result<usize>>()?;
-    let told = serde_json::json!({
-        "element": packed(pages::PLAIN_SCRIPT)?.len(),
+    let loaded = files.iter().chain([&start, &script]).map(|file| Ok(gzip_file(file)?.len())).sum::<Result<usize>>()?;
+    let download_sizes = serde_json::json!({
+        "element": gzip_file(pages::PLAIN_SCRIPT)?.len(),
         "figure": sizes::gzip_size(page.as_bytes())? + loaded + program.len(),
         "offline": template.split_inclusive('\n').filter(|line| !line.contains("data-interpreter>")).map(str::len).sum::<usize>(),
     });
-    fs::write(dist.join("embed/sizes.json"), told.to_string())?;
+    fs::write(dist.join("embed/sizes.json"), download_sizes.to_string())?;
     Ok(fs::write(dist.join(TEMPLATE), template)?)
 }
 
-/// The page with `files`, its styles and scripts, within it, and the programs that are `packed`.
+/// Returns the template with the styles and scripts in `files` and the compressed programs in `packed` inlined.
 fn template(dist: &Path, files: &[String], script: &str, packed: &[(&str, Vec<u8>)]) -> Result<String> {
     let mut styles = String::new();
     let mut scripts = Vec::new();
@@ -79,13 +77,13 @@ fn template(dist: &Path, files: &[String], script: &str, packed: &[(&str, Vec<u8
 
 fn assemble_page(styles: &str, scripts: &[String], parts: &str, program: &str) -> Result<String> {
     for script in scripts.iter().map(String::as_str).chain([program]) {
-        let stays = ["</script", "<!--", "\r"].iter().all(|end| !script.contains(end));
-        ensure!(stays, "a script would not survive within a page");
+        let can_inline = ["</script", "<!--", "\r"].iter().all(|end| !script.contains(end));
+        ensure!(can_inline, "a script would not survive within a page");
     }
     ensure!(["</", "url(", "\r"].iter().all(|end| !styles.contains(end)), "the styles would not survive within a page");
     let hashes: String = scripts.iter().map(String::as_str).chain([program]).map(hash).collect();
     let sheet = hash(styles);
-    let early: String = scripts.iter().map(|script| format!("<script>{script}</script>\n")).collect();
+    let inline_scripts: String = scripts.iter().map(|script| format!("<script>{script}</script>\n")).collect();
     Ok(format!(
         "<!doctype html>
 <html lang=\"{{{{LANG}}}}\" data-embed=\"{{{{QUERY}}}}\" data-site=\"{{{{SITE}}}}\">
@@ -96,7 +94,7 @@ fn assemble_page(styles: &str, scripts: &[String], parts: &str, program: &str) -
 <meta name=\"color-scheme\" content=\"light dark\">
 <title>{{{{TITLE}}}}</title>
 <style>{styles}</style>
-{early}</head>
+{inline_scripts}</head>
 <body>
 <div id=\"playground\"><main class=\"still-page\">
 <h1>{{{{NAME}}}}</h1>
@@ -111,7 +109,7 @@ fn assemble_page(styles: &str, scripts: &[String], parts: &str, program: &str) -
     ))
 }
 
-/// A script or a style as a policy names it.
+/// Returns the CSP hash source of a script or style sheet.
 fn hash(script: &str) -> String {
     format!(" 'sha256-{}'", STANDARD.encode(Sha256::digest(script)))
 }
@@ -125,11 +123,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_page_has_its_gaps_in_order_and_names_its_scripts_by_their_hashes() -> Result<()> {
+    fn template_has_its_placeholders_in_order_and_allows_scripts_by_hash() -> Result<()> {
         let page = assemble_page("p { color: red }", &["let a;".to_owned()], "", "let b;")?;
-        let gaps: Vec<_> = page.split("{{").skip(1).filter_map(|rest| Some(rest.split_once("}}")?.0)).collect();
-        assert_eq!(gaps, ["LANG", "QUERY", "SITE", "TITLE", "NAME", "PICTURE", "ALT", "WORDS"]);
-        // As `printf 'let a;' | openssl dgst -sha256 -binary | base64` has it.
+        let placeholders: Vec<_> = page.split("{{").skip(1).filter_map(|rest| Some(rest.split_once("}}")?.0)).collect();
+        assert_eq!(placeholders, ["LANG", "QUERY", "SITE", "TITLE", "NAME", "PICTURE", "ALT", "WORDS"]);
+        // The expected hash is from `printf 'let a;' | openssl dgst -sha256 -binary | base64`.
         assert!(page.contains("'sha256-81WALLbUROF1pWdYjuQYKuIcGgY/+TqVJr8UsV6Tkvo='"), "{page}");
         assert!(page.contains("<script>let a;</script>"));
         assert!(page.contains("<script type=\"module\">let b;</script>"));

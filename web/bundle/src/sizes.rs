@@ -15,32 +15,31 @@ use xtask::{
 
 use crate::{lab, packed, page::attribute, pages::PLAIN_SCRIPT, single};
 
-/// The most that the playground's program may weigh as it is sent: packed, with its decoder and its script in gzip.
+/// The download budget of the playground in bytes: its LZMA2-compressed wasm, plus the gzipped decoder and script.
 const PLAYGROUND_MAX: usize = 2_150_000;
-/// The same for the engine: the simulation, the importers, the checkers, the explorer and the pictures.
+/// The download budget of the engine, measured like `PLAYGROUND_MAX`. It covers the simulator, importers, checkers, explorer and pictures.
 const ENGINE_MAX: usize = 2_210_000;
-/// The most that the wasm and script of the ES module may weigh together, in gzip: all of the simulation and the exercises, as
-/// in the background worker, and what makes objects of them. A page fetches it when it wants a simulation, not before.
+/// The gzip budget of the ES module's wasm and script. They contain the whole simulator and the exercises, as the web worker does, plus the conversion to JavaScript objects. A page fetches them only when it needs a simulation.
 const MODULE_MAX: usize = 2_065_000;
-/// The most that the program of the laboratory's page may weigh, in gzip. It holds nothing of the simulation.
+/// The gzip budget of the laboratory page's program, which contains no simulator code.
 const LAB_PAGE_MAX: usize = 185_000;
-/// The same for the interpreter of scripted policies, which is fetched only for a script.
+/// The gzip budget of the interpreter of scripted policies, which is fetched only when a script is used.
 const INTERPRETER_MAX: usize = 360_000;
-/// The most that the script of the figure element may weigh, in gzip.
+/// The gzip budget of the figure element's script.
 const ELEMENT_MAX: usize = 6_000;
-/// The most that a figure in one file may weigh before its run is filled in, in gzip, with the interpreter.
+/// The gzip budget of a single-file figure, including the interpreter but not the run.
 const SINGLE_FILE_MAX: usize = 2_600_000;
-/// What a page fetches of the ES module.
+/// The files of the ES module that a page fetches.
 pub const MODULE_FILES: [&str; 2] = ["module/switchyard.js", "module/switchyard_bg.wasm"];
-/// A folder with more pages than this is one line of the table, and the heaviest of its pages stands for all.
+/// The maximum number of pages listed per folder. A larger folder is collapsed into one row, and its largest page represents its budget.
 const PAGES_LISTED: usize = 12;
-/// Files that compress badly are listed as they are.
+/// The extensions of already compressed files, which are listed at their raw size.
 const PACKED: [&str; 7] = ["lzma2", "png", "jpg", "webp", "woff2", "gz", "br"];
 
 /// The measured files, in the order of their names.
 pub struct Sizes {
     rows: Vec<Row>,
-    /// For each page: what its first paint takes.
+    /// The download size needed for the first paint of each page.
     paints: Vec<Row>,
 }
 
@@ -62,10 +61,10 @@ impl Sizes {
                 continue;
             }
             let content = fs::read(&file).with_context(|| format!("cannot read {}", file.display()))?;
-            if file.extension().is_some_and(|ending| ending == "html") {
+            if file.extension().is_some_and(|extension| extension == "html") {
                 pages.push((rows.len(), blocking_files(&String::from_utf8_lossy(&content))));
             }
-            let packed = file.extension().is_some_and(|ending| PACKED.iter().any(|packed| ending == *packed));
+            let packed = file.extension().is_some_and(|extension| PACKED.iter().any(|packed| extension == *packed));
             rows.push(Row {
                 name: file.strip_prefix(folder)?.to_string_lossy().replace('\\', "/"),
                 raw: content.len(),
@@ -73,19 +72,18 @@ impl Sizes {
                 brotli: if packed { content.len() } else { brotli_size(&content)? },
             });
         }
-        let paints = pages.into_iter().map(|(page, needs)| {
+        let paints = pages.into_iter().map(|(page, blocking)| {
             let page: &Row = &rows[page];
             let folder = page.name.rsplit_once('/').map_or("", |(folder, _)| folder);
-            let needs: Vec<_> = needs.iter().map(|need| resolve_path(folder, need)).collect();
+            let blocking: Vec<_> = blocking.iter().map(|path| resolve_path(folder, path)).collect();
             let name = format!("{PAINT}{}", page.name);
-            sum(&rows, name, |row| row.name == page.name || needs.contains(&row.name))
+            sum(&rows, name, |row| row.name == page.name || blocking.contains(&row.name))
         });
         let paints = paints.collect();
         Ok(Self { rows, paints })
     }
 
-    /// One line a file, a line for all, and a line with its budget for the playground and for each page. Where a folder has
-    /// many pages, a line for all of them and for the heaviest.
+    /// Formats a table with a row per file, a total, and a row per budget. A folder with many pages gets one row for their sum and one for its largest page.
     pub fn table(&self) -> String {
         let names = self.rows.iter().chain(&self.paints).map(|row| row.name.len());
         let width = names.max().unwrap_or(0).max(24);
@@ -95,8 +93,8 @@ impl Sizes {
             table += &format!("\n{:width$}  {raw:>9}  {gzip:>9}  {brotli:>9}", row.name);
         };
         self.rows.iter().filter(|row| self.collapsed_folder(&row.name).is_none()).for_each(&mut line);
-        let crowds: BTreeSet<_> = self.rows.iter().filter_map(|row| self.collapsed_folder(&row.name)).collect();
-        for folder in crowds {
+        let collapsed_folders: BTreeSet<_> = self.rows.iter().filter_map(|row| self.collapsed_folder(&row.name)).collect();
+        for folder in collapsed_folders {
             let pages = |row: &Row| self.collapsed_folder(&row.name) == Some(folder);
             let count = self.rows.iter().filter(|row| pages(row)).count();
             line(&sum(&self.rows, format!("{folder}/, {count} pages"), pages));
@@ -120,7 +118,7 @@ impl Sizes {
         table
     }
 
-    /// The folder of a page, when it has too many of them to list.
+    /// Returns the folder of the page `name` if that folder has too many pages to list.
     fn collapsed_folder<'a>(&self, name: &'a str) -> Option<&'a str> {
         let folder_of =
             |name: &'a str| name.strip_suffix(".html").and_then(|name| name.rsplit_once('/')).map(|(folder, _)| folder);
@@ -131,16 +129,16 @@ impl Sizes {
         (self.rows.iter().filter(inside).count() > PAGES_LISTED).then_some(folder)
     }
 
-    /// What is over its budget, in sentences.
+    /// Returns a message for each item that exceeds its budget.
     pub fn budget_violations(&self) -> Vec<String> {
         let over = self.budgets().into_iter().filter(|(row, budget)| row.gzip > *budget);
-        let told = |(row, budget): (Row, usize)| {
+        let describe = |(row, budget): (Row, usize)| {
             format!("{}: {} kB in gzip, where {} are allowed", row.name, kilobytes(row.gzip), kilobytes(budget))
         };
-        over.map(told).collect()
+        over.map(describe).collect()
     }
 
-    /// What has a budget, with it.
+    /// Returns each budgeted item with its budget in bytes.
     fn budgets(&self) -> Vec<(Row, usize)> {
         let has = |name: String| self.rows.iter().any(|row| row.name == name);
         let program = |name: &str, stem: &str| {
@@ -173,17 +171,17 @@ impl Sizes {
     }
 }
 
-/// How the line for a page's first paint begins.
+/// The name prefix of a first-paint row.
 const PAINT: &str = "first paint of ";
 
-/// The page that a line is about.
+/// Returns the path of the page that `row` describes.
 fn page_of(row: &Row) -> &str {
     row.name.strip_prefix(PAINT).unwrap_or(&row.name)
 }
 
-fn sum(rows: &[Row], name: String, counts: impl Fn(&Row) -> bool) -> Row {
-    let none = Row { name, raw: 0, gzip: 0, brotli: 0 };
-    rows.iter().filter(|row| counts(row)).fold(none, |sum, row| Row {
+fn sum(rows: &[Row], name: String, includes: impl Fn(&Row) -> bool) -> Row {
+    let zero = Row { name, raw: 0, gzip: 0, brotli: 0 };
+    rows.iter().filter(|row| includes(row)).fold(zero, |sum, row| Row {
         raw: sum.raw + row.raw,
         gzip: sum.gzip + row.gzip,
         brotli: sum.brotli + row.brotli,
@@ -191,7 +189,7 @@ fn sum(rows: &[Row], name: String, counts: impl Fn(&Row) -> bool) -> Row {
     })
 }
 
-/// The files that a page waits for before it is painted, as it names them: styles, and scripts that are no modules.
+/// Returns the URLs that block the first paint of `page`: style sheets and non-module scripts.
 pub fn blocking_files(page: &str) -> Vec<String> {
     let tags = page.split('<').filter_map(|rest| rest.split_once('>')).map(|(tag, _)| tag);
     tags.filter_map(blocking_url).map(str::to_owned).collect()
@@ -205,7 +203,7 @@ fn blocking_url(tag: &str) -> Option<&str> {
     }
 }
 
-/// The file that a page in `folder` calls `path`.
+/// Resolves the relative `path` against `folder`.
 pub fn resolve_path(folder: &str, path: &str) -> String {
     let mut parts: Vec<_> = folder.split('/').filter(|part| !part.is_empty()).collect();
     for part in path.split('/') {
@@ -218,12 +216,12 @@ pub fn resolve_path(folder: &str, path: &str) -> String {
     parts.join("/")
 }
 
-/// How many bytes a static host sends.
+/// Returns the size of `content` at the best gzip level, as a static host would send it.
 pub fn gzip_size(content: &[u8]) -> Result<usize> {
     Ok(gzipped(content, Compression::best())?.len())
 }
 
-/// The content in gzip.
+/// Compresses `content` with gzip.
 pub fn gzipped(content: &[u8], level: Compression) -> Result<Vec<u8>> {
     let mut encoder = flate2::write::GzEncoder::new(Vec::new(), level);
     encoder.write_all(content)?;
@@ -286,7 +284,7 @@ mod tests {
     }
 
     #[test]
-    fn many_pages_of_a_folder_are_one_line_and_the_heaviest() {
+    fn large_folder_is_collapsed_to_its_sum_and_largest_page() {
         let mut rows: Vec<_> =
             (0..20).map(|page| row(&format!("book/en/p{page}.html"), 2_000, 1_000 + page, 900)).collect();
         rows.push(row("book/en/search.json", 500, 400, 300));
@@ -295,10 +293,10 @@ mod tests {
         let paints = paints.map(|page| Row { name: format!("{PAINT}{}", page.name), ..page.clone() }).collect();
         let mut sizes = Sizes { rows, paints };
         let table = sizes.table();
-        let told: Vec<_> = table.lines().skip(1).map(|line| line.split("  ").next().unwrap_or_default()).collect();
+        let lines: Vec<_> = table.lines().skip(1).map(|line| line.split("  ").next().unwrap_or_default()).collect();
         let expected = ["book/en/search.json", "book/index.html", "book/en/, 20 pages", "all files"];
-        assert_eq!(told[..4], expected);
-        assert_eq!(told[told.len() - 2..], ["first paint of book/en/p19.html", "first paint of book/index.html"]);
+        assert_eq!(lines[..4], expected);
+        assert_eq!(lines[lines.len() - 2..], ["first paint of book/en/p19.html", "first paint of book/index.html"]);
         sizes.paints[3].gzip = 60_001;
         assert_eq!(sizes.budget_violations().len(), 1, "each page has its budget all the same");
     }
