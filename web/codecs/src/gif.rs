@@ -1,5 +1,4 @@
-//! A looping GIF. Each frame has a palette of its own, and is transparent where it equals the one before: little of a figure
-//! moves, and long runs of one index are what LZW packs best.
+//! An encoder for looping GIFs. Each frame has its own palette and is transparent where it equals the previous frame, because little of a figure moves and LZW compresses long runs best.
 
 use crate::palette::Palette;
 use gif::{DisposalMethod, Encoder, Frame, Repeat};
@@ -9,40 +8,40 @@ use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 #[wasm_bindgen]
 pub struct Gif {
     encoder: Encoder<Vec<u8>>,
-    /// What all frames have in common.
+    /// The settings shared by all frames.
     frame: Frame<'static>,
     /// The pixels of the last frame.
-    before: Vec<[u8; 4]>,
+    previous: Vec<[u8; 4]>,
 }
 
 #[wasm_bindgen]
 impl Gif {
-    /// One without frames. Each will be shown for `delay` hundredths of a second.
+    /// Creates an empty GIF. Each frame will be shown for `delay` hundredths of a second.
     #[wasm_bindgen(constructor)]
     pub fn new(width: u16, height: u16, delay: u16) -> Result<Self, JsError> {
         let mut encoder = Encoder::new(Vec::new(), width, height, &[])?;
         encoder.set_repeat(Repeat::Infinite)?;
         let frame = Frame { width, height, delay, dispose: DisposalMethod::Keep, ..Frame::default() };
-        Ok(Self { encoder, frame, before: Vec::new() })
+        Ok(Self { encoder, frame, previous: Vec::new() })
     }
 
-    /// Adds a frame, with 4 bytes for a pixel as a canvas has them.
+    /// Adds a frame of RGBA pixels, in the layout that a canvas uses.
     pub fn add(&mut self, rgba: &[u8]) -> Result<(), JsError> {
         let pixels = rgba.as_chunks().0;
         let changed =
-            || pixels.iter().enumerate().map(|(at, pixel)| (self.before.get(at) != Some(pixel)).then_some(*pixel));
-        let mut palette = Palette::of(changed().flatten());
+            || pixels.iter().enumerate().map(|(index, pixel)| (self.previous.get(index) != Some(pixel)).then_some(*pixel));
+        let mut palette = Palette::from_pixels(changed().flatten());
         let transparent = palette.colours.len() as u8;
         let buffer = changed().map(|pixel| pixel.map_or(transparent, |pixel| palette.index_of(pixel))).collect();
         palette.colours.push([0; 3]);
         let palette = Some(palette.colours.concat());
         let transparent = Some(transparent);
         self.encoder.write_frame(&Frame { palette, transparent, buffer, ..self.frame.clone() })?;
-        self.before = pixels.to_vec();
+        self.previous = pixels.to_vec();
         Ok(())
     }
 
-    /// Its bytes.
+    /// Finishes the GIF and returns its bytes.
     pub fn finish(self) -> Result<Vec<u8>, JsError> {
         Ok(self.encoder.into_inner()?)
     }

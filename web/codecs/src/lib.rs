@@ -13,13 +13,13 @@ pub use self::zip::Zip;
 use switchyard_import::ForeignFile;
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
-/// The most bytes that [`class_text`] takes.
+/// Returns the maximum input size of [`class_text`], in bytes.
 #[wasm_bindgen(js_name = archiveMax)]
 pub fn archive_max() -> usize {
     switchyard_office::ARCHIVE_MAX
 }
 
-/// The text of what a course system has exported: a table in any encoding, a workbook, or an archive of submissions.
+/// Extracts the text from an export of a learning management system: a table in any encoding, a workbook, or an archive of submissions.
 #[wasm_bindgen(js_name = classText)]
 pub fn class_text(bytes: &[u8]) -> Result<String, JsError> {
     ForeignFile::refuse(bytes)?;

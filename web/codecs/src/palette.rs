@@ -1,7 +1,6 @@
 //! The palette of a frame, by the popularity algorithm.
 //!
-//! A figure has a few flat colours, which have to stay what they are, and their blends at edges. The `gif` crate's NeuQuant
-//! samples pixels for the sake of photographs, and would tint the flat colours from frame to frame.
+//! A figure consists of a few flat colours, which must be preserved, and their blends at edges. The `gif` crate's NeuQuant is designed for photographs and samples pixels, which would shift the flat colours between frames.
 
 use std::cmp::Reverse;
 
@@ -11,14 +10,14 @@ const COLOURS_MAX: usize = 255;
 const CELLS: usize = 1 << 15;
 
 pub struct Palette {
-    /// The mean colours of the fullest cells.
+    /// The mean colours of the most populated cells of the colour cube.
     pub colours: Vec<[u8; 3]>,
-    /// The nearest of them for each cell that was looked up.
+    /// The cached index of the nearest palette colour, per cell.
     nearest: Vec<Option<u8>>,
 }
 
 impl Palette {
-    pub fn of(pixels: impl Iterator<Item = [u8; 4]>) -> Self {
+    pub fn from_pixels(pixels: impl Iterator<Item = [u8; 4]>) -> Self {
         let mut cells = vec![(0_u64, [0_u64; 3]); CELLS];
         for pixel in pixels {
             let (count, sums) = &mut cells[cell(pixel)];
@@ -34,7 +33,7 @@ impl Palette {
     pub fn index_of(&mut self, pixel: [u8; 4]) -> u8 {
         *self.nearest[cell(pixel)].get_or_insert_with(|| {
             let distance = |colour: &[u8; 3]| -> u32 {
-                colour.iter().zip(pixel).map(|(own, other)| u32::from(own.abs_diff(other)).pow(2)).sum()
+                colour.iter().zip(pixel).map(|(channel, other)| u32::from(channel.abs_diff(other)).pow(2)).sum()
             };
             (0..self.colours.len()).min_by_key(|index| distance(&self.colours[*index])).unwrap_or_default() as u8
         })

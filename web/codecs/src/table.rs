@@ -11,15 +11,14 @@ use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 pub struct Sheet {
     /// The cells as CSV.
     pub text: String,
-    /// The note that names the sheet, if there was a choice.
+    /// A note that names the chosen sheet, if the workbook has several.
     pub note: Option<String>,
-    /// Whether the sheet looks like a history.
+    /// Whether the sheet looks like a history of client operations.
     #[wasm_bindgen(js_name = isHistory)]
     pub is_history: bool,
 }
 
-/// Reads the sheet with tasks, or with a history. Returns `None` for a file that is no workbook, and fails for a known
-/// file of another program.
+/// Reads the sheet that holds tasks or an operation history. Returns `None` if the file is not a workbook, and fails if it is recognised as another program's format.
 #[wasm_bindgen(js_name = readSheet)]
 pub fn read_sheet(bytes: &[u8], prefers_history: bool) -> Result<Option<Sheet>, JsError> {
     let map = ColumnMap::default();
@@ -33,7 +32,7 @@ pub fn read_sheet(bytes: &[u8], prefers_history: bool) -> Result<Option<Sheet>, 
     }))
 }
 
-/// Translates a note or an error of a reader, for the pages whose programs do not carry those translations.
+/// Translates a file parser's note or error into Chinese, for pages whose programs do not include those translations.
 #[wasm_bindgen(js_name = toChinese)]
 pub fn to_chinese(message: &str) -> String {
     Lang::Zh.translate_error(message)
