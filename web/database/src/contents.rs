@@ -8,19 +8,19 @@ use switchyard::export::database::{APPLICATION, Design, MIGRATIONS, Table};
 use switchyard::race::Estimate;
 use switchyard::scenario::from_text;
 
-/// How many runs are listed, and how many sweeps.
+/// The maximum number of runs to list, and also of sweeps.
 const LISTED_MAX: usize = 200;
 
-/// Why a file has no contents.
+/// The reason why a database cannot be read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReadFailure {
-    /// It has no tables. They may be in its write-ahead log.
+    /// The file has no tables. They may be in its write-ahead log.
     Empty,
-    /// It is the database of another program.
+    /// The database belongs to another application.
     Foreign,
-    /// Its format has this version, which is above [`Contents::VERSION`].
+    /// The file has the given format version, which is above [`Contents::VERSION`].
     Newer(i32),
-    /// It is cut short, or its pages or rows are not as the format has them.
+    /// The file is truncated, or has malformed pages or rows.
     Damaged,
 }
 
@@ -30,13 +30,13 @@ impl From<Damaged> for ReadFailure {
     }
 }
 
-/// What a database holds.
+/// The runs and sweeps stored in a database.
 pub struct Contents {
     /// The latest runs, by their numbers.
     pub runs: BTreeMap<i64, Run>,
     /// The latest sweeps, by their numbers.
     pub sweeps: BTreeMap<i64, Sweep>,
-    /// How many earlier ones of both are left out.
+    /// Number of older runs and sweeps that are omitted.
     pub unlisted: usize,
 }
 
@@ -46,60 +46,60 @@ pub struct Run {
     pub title: String,
     /// The file, key or link that was run.
     pub source: String,
-    /// JSON: pairs of path and value.
+    /// The overrides, as JSON pairs of path and value.
     pub overrides: String,
-    /// JSON: the policies at the start.
+    /// The initial policies, as JSON.
     pub policies: String,
-    /// In decimal.
+    /// The random seed, in decimal.
     pub seed: String,
-    /// Of the program.
+    /// The version of Switchyard that produced the run.
     pub version: String,
-    /// How it ended.
+    /// The run's completion state.
     pub state: State,
-    /// How far it got.
+    /// The simulated time that the run reached.
     pub reached: Time,
-    /// How many events there were until then.
+    /// Number of events up to `reached`.
     pub events: u64,
-    /// Of those events.
+    /// The hash of the events up to `reached`.
     pub fingerprint: String,
-    /// The figure of each claim, and whether the claim holds. Only a finished run has any.
+    /// The metric of each of the scenario's expectations, and whether it was met. Empty unless the run finished.
     pub claims: Vec<(String, bool)>,
-    /// As YAML, with the overrides in it.
+    /// The scenario as YAML, with the overrides applied.
     pub scenario: String,
 }
 
-/// How a run ended.
+/// The completion state of a stored run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
-    /// At the end of its scenario.
+    /// The run reached the end of its scenario.
     Finished,
-    /// Before that, as was asked for.
+    /// The run was stopped early on request.
     Stopped,
-    /// It was killed, or still goes on.
+    /// The run was killed or is still in progress.
     Unfinished,
 }
 
 /// A sweep with its result.
 pub struct Sweep {
-    /// What was planned.
+    /// The sweep's plan: its settings, metrics and seeds.
     pub design: Design,
-    /// How many trials are kept.
+    /// Number of stored trials.
     pub trials: usize,
-    /// In how many of them a claim of the scenario does not hold.
+    /// Number of trials in which an expectation of the scenario was not met.
     pub unmet_trials: usize,
-    /// In the order of the design; empty until the sweep was concluded.
+    /// One comparison per metric, in the design's order. Empty until the sweep has been concluded.
     pub comparisons: Vec<Comparison>,
-    /// By name, the settings that fall short, with the share of their work that they leave undone.
+    /// The fraction of work left undone by each setting that falls short, by setting name.
     pub shortfalls: BTreeMap<String, f64>,
-    /// True when the utilisation is a figure, and counts what containers reserve.
+    /// Whether utilisation is one of the metrics and counts the resources reserved by containers.
     pub utilisation_counts_reserved: bool,
 }
 
-/// The settings by one figure.
+/// A comparison of all settings on one metric.
 pub struct Comparison {
-    /// The figure's key.
-    pub figure: String,
-    /// In the order of the design.
+    /// The metric's key.
+    /*>>metric*/ pub figure: String,
+    /// One row per setting, in the design's order.
     pub rows: Vec<Row>,
 }
 
@@ -107,15 +107,15 @@ pub struct Comparison {
 pub struct Row {
     /// The setting's name.
     pub setting: String,
-    /// The seeds under which it has the figure.
+    /// Number of seeds for which the metric has a value under this setting.
     pub seeds: u64,
-    /// Its mean.
+    /// The estimated mean of the metric.
     pub estimate: Option<Estimate>,
-    /// The setting that all are held against.
+    /// The name of the setting that all others are compared with.
     pub baseline: String,
-    /// This setting less that one.
+    /// The difference between this setting and the baseline.
     pub difference: Option<Estimate>,
-    /// True when it is clearly better than each of the others.
+    /// Whether this setting is clearly better than each of the others.
     pub wins: bool,
 }
 
@@ -133,7 +133,7 @@ impl Contents {
             (0, 0) if reader.is_empty()? => return Err(ReadFailure::Empty),
             (APPLICATION, version) if version > Self::VERSION => return Err(ReadFailure::Newer(version)),
             (APPLICATION, 1..) => {}
-            // What `.dump` of sqlite3 writes has the tables and not the header.
+            // A database restored from sqlite3's `.dump` has the tables, but not the header fields.
             (0, 0) if Table::all().all(|table| matches!(reader.root(table.name()), Ok(Some(_)))) => {}
             _ => return Err(ReadFailure::Foreign),
         }
@@ -179,7 +179,7 @@ fn runs(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Run>, Dam
 }
 
 fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>, Damaged> {
-    /// A sweep whose rows are in the order of the table: by figure, then by setting.
+    /// A sweep whose estimates are still in table order: by metric, then by setting.
     #[derive(Default)]
     struct StoredSweep {
         design: String,
@@ -206,8 +206,8 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
         let setting = text(row, 2)?.to_owned();
         let baseline = text(row, 7)?.to_owned();
         let (estimate, difference) = (estimate(row, 4)?, estimate(row, 8)?);
-        let read = Row { setting, seeds: count(row, 3)?, estimate, baseline, difference, wins: count(row, 11)? > 0 };
-        sweep.estimates.entry(text(row, 1)?.to_owned()).or_default().insert(read.setting.clone(), read);
+        let parsed = Row { setting, seeds: count(row, 3)?, estimate, baseline, difference, wins: count(row, 11)? > 0 };
+        sweep.estimates.entry(text(row, 1)?.to_owned()).or_default().insert(parsed.setting.clone(), parsed);
         Ok(())
     })?;
     if reader.root("shortfalls")?.is_some() {
@@ -219,10 +219,10 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
     let sweep = |(number, StoredSweep { design, scenario, trials, unmet: unmet_trials, mut estimates, shortfalls })| {
         let design: Design = from_text(&design).map_err(|_| Damaged)?;
         design.check().map_err(|_| Damaged)?;
-        let comparison = |figure: &String| {
-            let mut rows = estimates.remove(figure)?;
+        let comparison = |metric: &String| {
+            let mut rows = estimates.remove(metric)?;
             let rows = design.settings.iter().filter_map(|setting| rows.remove(&setting.name)).collect();
-            Some(Comparison { figure: figure.clone(), rows })
+            Some(Comparison { figure: metric.clone(), rows })
         };
         let comparisons = design.figures.iter().filter_map(comparison).collect();
         let utilisation_counts_reserved = design.has_reserved_utilisation(&scenario);
@@ -231,7 +231,7 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
     sweeps.into_iter().map(sweep).collect()
 }
 
-/// The last rows of a table, by their rowids.
+/// Reads the last `LISTED_MAX` rows of `table`, keyed by rowid, and adds the number of omitted rows to `unlisted`.
 fn latest<T>(
     reader: &Reader,
     table: &str,
@@ -280,12 +280,12 @@ fn number(row: &[Value], column: usize) -> Result<Option<f64>, Damaged> {
     }
 }
 
-/// A mean and the ends of its interval, from this column on.
+/// Reads a mean and the bounds of its confidence interval from three columns, starting at `column`.
 fn estimate(row: &[Value], column: usize) -> Result<Option<Estimate>, Damaged> {
     if let Some(&Real(mean @ f64::INFINITY)) = row.get(column) {
         return Ok(Some(Estimate { mean, interval: None }));
     }
-    let number = |place: usize| number(row, column + place);
+    let number = |offset: usize| number(row, column + offset);
     let interval = number(1)?.zip(number(2)?).map(Into::into);
     Ok(number(0)?.map(|mean| Estimate { mean, interval }))
 }

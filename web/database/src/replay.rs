@@ -6,34 +6,34 @@ use switchyard::scenario::RunConfig;
 use switchyard::trace::{Candidate, Event, Fingerprint, Sink};
 use switchyard::world::World;
 
-/// The page waits for the answer: about as long as for a link into a long run.
+/// The longest run to replay, in events. The page waits for the result, about as long as when it opens a link to a long run.
 const EVENTS_MAX: u64 = 300_000;
-const STEPS: u64 = 1_000;
-/// Some steps make no event.
+/*>>STEPS_PER_BATCH*/ const STEPS: u64 = 1_000;
+/// The limit on simulation steps, which is higher than `EVENTS_MAX` because some steps emit no event.
 const STEPS_MAX: u64 = 4 * EVENTS_MAX;
 
-/// What came of running it again.
+/// The result of replaying a stored run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplayOutcome {
-    /// The fingerprint is the kept one.
+    /// The fingerprint matches the stored one.
     Same,
-    /// It is this one.
+    /// The replay produced the given, different fingerprint.
     Other(Fingerprint),
-    /// The run is too long to be tried, or does not start.
+    /// The run is too long to replay, or fails to start.
     Untried,
 }
 
 impl Run {
-    /// Runs its scenario as far as the run got.
+    /// Simulates `config` for as many events as the stored run has, and compares the fingerprints.
     pub fn replay(&self, config: &RunConfig) -> ReplayOutcome {
         let world = (self.events <= EVENTS_MAX).then(|| World::from_config(config).ok()).flatten();
         let Some(mut world) = world else { return ReplayOutcome::Untried };
-        // A finished run must also have no event after its last.
+        // Request one extra event from a finished run, to check that none follows.
         let remaining = self.events + u64::from(self.state == State::Finished);
-        let mut first = PrefixFingerprint { remaining, fingerprint: Fingerprint::default() };
+        let mut prefix = PrefixFingerprint { remaining, fingerprint: Fingerprint::default() };
         let has_ended =
-            (0..STEPS_MAX / STEPS).any(|_| world.run_some(Time::NEVER, STEPS, &mut first) || first.remaining == 0);
-        match first.fingerprint {
+            (0..STEPS_MAX / STEPS).any(|_| world.run_some(Time::NEVER, STEPS, &mut prefix) || prefix.remaining == 0);
+        match prefix.fingerprint {
             _ if !has_ended => ReplayOutcome::Untried,
             fingerprint if fingerprint.to_string() == self.fingerprint => ReplayOutcome::Same,
             fingerprint => ReplayOutcome::Other(fingerprint),
@@ -41,7 +41,7 @@ impl Run {
     }
 }
 
-/// The fingerprint of the first events.
+/// A sink that fingerprints only the first `remaining` events.
 struct PrefixFingerprint {
     remaining: u64,
     fingerprint: Fingerprint,

@@ -1,4 +1,4 @@
-//! One run as a new database.
+//! Saves one run as a new database.
 
 use crate::sqlite::{Value, Writer};
 use switchyard::clock::Time;
@@ -9,40 +9,40 @@ use switchyard::scenario::{Problem, RunConfig};
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
 
-/// Steps between two looks at names: fewer than the world keeps them for.
+/// Number of steps between two calls of `Recorder::gather`, which must collect names before the world discards them.
 const STEPS: u64 = 1_000;
-/// The most memory that the rows may take: those of about 400,000 tasks.
+/// The memory limit for the rows, in bytes, enough for about 400,000 tasks.
 const BYTES_MAX: usize = 140_000_000;
 
-/// Why a run makes no file.
+/// The reason why a run cannot be saved.
 #[derive(Debug)]
 pub enum SaveFailure {
     /// The scenario does not run.
     Scenario(Problem),
-    /// Its rows are too many to be held in memory at once.
+    /// The run has too many rows to hold in memory.
     TooLong,
 }
 
-/// The file that `switchyard run SOURCE --store` makes. A run that is not over at `at` is kept as stopped there.
+/// Returns the file that `switchyard run SOURCE --store` would write. A run that is not over at `at` is stored as stopped at that time.
 ///
 /// # Errors
 /// See [`SaveFailure`].
 pub fn save(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, SaveFailure> {
     let scenario = &config.scenario;
     let mut world = World::from_config(config).map_err(SaveFailure::Scenario)?;
-    // A run that is over has its own end, which `at` may have passed: its figures are over its length.
-    let mut ahead = world.clone();
-    ahead.run(at, &mut ());
-    ahead.check_scripts().map_err(SaveFailure::Scenario)?;
-    let is_early = !ahead.is_over();
-    drop(ahead);
+    // Find out first whether the run ends by `at`. If so, its metrics must cover its actual length instead of the time up to `at`.
+    let mut probe = world.clone();
+    probe.run(at, &mut ());
+    probe.check_scripts().map_err(SaveFailure::Scenario)?;
+    let is_early = !probe.is_over();
+    drop(probe);
 
     let origin = Origin { source, overrides: &[], scenario, all_events: false };
     let mut fingerprint = Fingerprint::default();
     let mut recorder = Recorder::new(&origin);
-    let mut has_arrived = false;
-    while !has_arrived {
-        has_arrived =
+    let mut is_done = false;
+    while !is_done {
+        is_done =
             world.run_some(if is_early { at } else { Time::NEVER }, STEPS, &mut fingerprint.before(&mut recorder));
         recorder.gather(&world);
         if recorder.batch.bytes() > BYTES_MAX {
@@ -51,19 +51,19 @@ pub fn save(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, SaveF
     }
     let view = world.view();
     let report = Report::new(scenario, &view, &world, fingerprint);
-    let made_by = MadeBy::new(source, Vec::new(), Some(scenario));
+    let provenance = MadeBy::new(source, Vec::new(), Some(scenario));
     let progress = world.progress();
-    let text = format!("{}{}\n", summary::with_progress(scenario, &view, &report, &progress), made_by.line(source));
+    let text = format!("{}{}\n", summary::with_progress(scenario, &view, &report, &progress), provenance.line(source));
     let notes = world.notes_after(config.notes());
-    let json = Document::new(&report, &view, &made_by, is_early).with_progress(&progress).with_notes(&notes).text();
+    let json = Document::new(&report, &view, &provenance, is_early).with_progress(&progress).with_notes(&notes).text();
     let end = End { report: &report, text, json, is_early };
     let reached = recorder.finish(&world, fingerprint, &end);
     file(&[&origin.batch_with(&config.additions, &reached), &recorder.batch]).ok_or(SaveFailure::TooLong)
 }
 
-/// The schema, with these batches as the rows of run 1.
+/// Builds a database with the full schema and with `batches` as the rows of run 1.
 fn file(batches: &[&Batch]) -> Option<Vec<u8>> {
-    // A second step would change tables, and there is no SQL here to take it.
+    // Only one migration is supported, because a second would alter tables and there is no SQL engine here.
     let [schema] = MIGRATIONS;
     let mut writer = Writer::default();
     for sql in schema.split_inclusive(";\n").filter_map(|text| text[text.find("CREATE ")?..].strip_suffix(";\n")) {
@@ -73,7 +73,7 @@ fn file(batches: &[&Batch]) -> Option<Vec<u8>> {
         match name {
             _ if sql.starts_with("CREATE VIEW") => writer.view(name, sql),
             "runs" => {
-                // `run` is the rowid there.
+                // The `run` column is this table's rowid, so it is stored as NULL.
                 rows.first_mut()?[0] = Value::Null;
                 writer.table(name, sql, &[], &rows);
             }

@@ -1,8 +1,6 @@
 //! SQLite's file format (<https://www.sqlite.org/fileformat2.html>): whole tables are read, and a whole file is written once.
 //!
-//! There is no SQL, no search and no change in place. SQLite's own source would need a C compiler for wasm, which the
-//! project's build does not ask for. The small crates in Rust (`sqlite_wasm_reader`, `sqlite-btree`) only read, and an engine
-//! such as Turso is far more than a page should fetch for two buttons.
+//! There is no SQL, lookup or in-place update. SQLite itself would need a C compiler for wasm, which the project's build does not require. The small Rust crates (`sqlite_wasm_reader`, `sqlite-btree`) only read, and an engine such as Turso is too large a download for opening and saving a file.
 
 mod wal;
 mod read;
@@ -14,7 +12,7 @@ pub use record::Value;
 pub use wal::is_log;
 pub use write::Writer;
 
-/// The bytes are not what the format says: a file that is cut short, or whose pages do not fit together.
+/// The error for a file that violates the format, for example by being truncated or having inconsistent pages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Damaged;
 
@@ -22,7 +20,7 @@ const MAGIC: &[u8; 16] = b"SQLite format 3\0";
 /// The length of the file's header, which is the start of page 1.
 const HEADER: usize = 100;
 
-/// Places in the file's header.
+/// The offset of the page size in the file header. The following constants locate the other header fields.
 const PAGE_SIZE_OFFSET: usize = 16;
 const RESERVED_OFFSET: usize = 20;
 const CHANGES_OFFSET: usize = 24;
@@ -32,23 +30,27 @@ const USER_VERSION_OFFSET: usize = 60;
 const APPLICATION_ID_OFFSET: usize = 68;
 const VALID_FOR_OFFSET: usize = 92;
 
-/// What orders a b-tree.
+/// The kind of a b-tree, which determines its key.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Tree {
-    /// The rowid: only leaves have records.
+    /// A tree keyed by rowid, in which only leaves hold records.
     Table,
-    /// The record itself, as in an index or a table `WITHOUT ROWID`: every cell has one.
+    /// A tree keyed by the record itself, as in an index or a `WITHOUT ROWID` table. Every cell holds a record.
     Index,
 }
 
 impl Tree {
-    /// The first byte of a page.
+    /// Returns the page type, which is the first byte of a b-tree page's header.
     fn flag(self, is_leaf: bool) -> u8 {
-        (if self == Self::Table { 5 } else { 2 }) + if is_leaf { 8 } else { 0 }
+        const INTERIOR_INDEX: u8 = 2;
+const INTERIOR_TABLE: u8 = 5;
+const LEAF_BIT: u8 = 8;
+(if self == Self::Table { INTERIOR_TABLE } else { INTERIOR_INDEX }) + if is_leaf { LEAF_BIT } else { 0 }
     }
 
-    /// How many bytes of a record stand in its cell. The others are in a chain of overflow pages.
+    /// Returns how many bytes of a record are stored in its cell. The rest go into a chain of overflow pages.
     fn local_size(self, length: usize, usable: usize) -> usize {
+        // The thresholds are X and M in the section on b-tree pages of the file format.
         let max = if self == Self::Table { usable - 35 } else { (usable - 12) * 64 / 255 - 23 };
         if length <= max {
             return length;
@@ -58,15 +60,15 @@ impl Tree {
     }
 }
 
-/// The length of a b-tree page's header.
+/// Returns the length of a b-tree page's header.
 fn page_header(is_leaf: bool) -> usize {
     if is_leaf { 8 } else { 12 }
 }
 
-fn u16_at(bytes: &[u8], at: usize) -> Result<usize, Damaged> {
-    Ok(u16::from_be_bytes(*bytes.get(at..).and_then(<[u8]>::first_chunk).ok_or(Damaged)?).into())
+fn u16_at(bytes: &[u8], offset: usize) -> Result<usize, Damaged> {
+    Ok(u16::from_be_bytes(*bytes.get(offset..).and_then(<[u8]>::first_chunk).ok_or(Damaged)?).into())
 }
 
-fn u32_at(bytes: &[u8], at: usize) -> Result<u32, Damaged> {
-    Ok(u32::from_be_bytes(*bytes.get(at..).and_then(<[u8]>::first_chunk).ok_or(Damaged)?))
+fn u32_at(bytes: &[u8], offset: usize) -> Result<u32, Damaged> {
+    Ok(u32::from_be_bytes(*bytes.get(offset..).and_then(<[u8]>::first_chunk).ok_or(Damaged)?))
 }

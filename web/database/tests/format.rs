@@ -1,4 +1,4 @@
-//! The file format against SQLite itself, in both directions, and against damage.
+//! Tests the reader and the writer against SQLite itself, and the reader against damaged files.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![allow(clippy::unwrap_used)]
@@ -16,7 +16,7 @@ const PLAIN: &str = "CREATE TABLE plain (number INTEGER, text TEXT UNIQUE, real 
 const KEYED: &str =
     "CREATE TABLE keyed (number INTEGER, text TEXT, real REAL, PRIMARY KEY (number, text)) WITHOUT ROWID";
 
-/// A file of one test, in a folder of its own.
+/// A test's database file, in a temporary folder of its own.
 struct Scratch(PathBuf);
 
 impl Scratch {
@@ -32,8 +32,8 @@ impl Scratch {
         db
     }
 
-    fn bytes(&self, ending: &str) -> Vec<u8> {
-        fs::read(self.0.with_extension(ending)).unwrap()
+    fn bytes(&self, extension: &str) -> Vec<u8> {
+        fs::read(self.0.with_extension(extension)).unwrap()
     }
 }
 
@@ -43,11 +43,11 @@ impl Drop for Scratch {
     }
 }
 
-/// Integers of every width and both signs, with distinct texts of these lengths.
+/// Returns integers of every width and sign, paired with distinct texts padded by `lengths`.
 fn samples(lengths: impl Iterator<Item = usize>) -> Vec<(i64, String)> {
     let mut rng = Rng::stream(1, "samples");
     let sample =
-        |(place, length)| (rng.bits().cast_signed() >> rng.below(64), format!("{place}é{}", "x".repeat(length)));
+        |(index, length)| (rng.bits().cast_signed() >> rng.below(64), format!("{index}é{}", "x".repeat(length)));
     lengths.enumerate().map(sample).collect()
 }
 
@@ -63,7 +63,7 @@ fn written(samples: &[(i64, String)]) -> Vec<u8> {
     writer.finish((7, 3)).unwrap()
 }
 
-fn ours(file: &[u8], log: &[u8], table: &str) -> Result<Vec<String>, Damaged> {
+/*>>read_with_reader*/ fn ours(file: &[u8], log: &[u8], table: &str) -> Result<Vec<String>, Damaged> {
     let mut rows = Vec::new();
     Reader::new(file, log)?.rows(table, &mut |_, row| {
         rows.push(format!("{row:?}"));
@@ -72,7 +72,7 @@ fn ours(file: &[u8], log: &[u8], table: &str) -> Result<Vec<String>, Damaged> {
     Ok(rows)
 }
 
-fn theirs(db: &Connection, query: &str) -> Vec<String> {
+/*>>query_sqlite*/ fn theirs(db: &Connection, query: &str) -> Vec<String> {
     let mut query = db.prepare(query).unwrap();
     let columns = 0..query.column_count();
     let line = |row: &rusqlite::Row| {
@@ -88,35 +88,35 @@ fn theirs(db: &Connection, query: &str) -> Vec<String> {
     query.query_map([], line).unwrap().map(Result::unwrap).collect()
 }
 
-fn assert_whole(db: &Connection, what: &str) {
-    assert_eq!(theirs(db, "PRAGMA integrity_check"), ["[Text(\"ok\")]"], "{what}");
+/*>>assert_integrity*/ fn assert_whole(db: &Connection, context: &str) {
+    assert_eq!(theirs(db, "PRAGMA integrity_check"), ["[Text(\"ok\")]"], "{context}");
 }
 
 #[test]
 fn sqlite_reads_and_changes_trees_of_every_shape() {
-    // Four long keys fill a page: each count ends a level at another place. Then the lengths at which records overflow.
+    // Four long keys fill a page, so each row count ends a tree level at a different position. `edges` covers the lengths at which records overflow.
     let shapes = (0..40).chain(123..128).map(|count| samples(std::iter::repeat_n(960, count)));
     let edges = [
         samples(970..1_010),
         samples(4_030..4_070),
-        samples((0..40).map(|it| it * 517)),
-        samples((0..3_000).map(|it| it % 9)),
+        samples((0..40).map(|i| i * 517)),
+        samples((0..3_000).map(|i| i % 9)),
     ];
-    for (place, mut samples) in shapes.chain(edges).enumerate() {
+    for (index, mut samples) in shapes.chain(edges).enumerate() {
         let scratch = Scratch::new("shapes");
         fs::write(&scratch.0, written(&samples)).unwrap();
         let db = scratch.open();
-        let what = format!("shape {place}");
-        assert_whole(&db, &what);
+        let context = format!("shape {index}");
+        assert_whole(&db, &context);
         let lines = |samples: &[_]| rows(samples).iter().map(|row| format!("{row:?}")).collect::<Vec<_>>();
-        assert!(theirs(&db, "SELECT * FROM plain ORDER BY rowid") == lines(&samples), "{what}");
+        assert!(theirs(&db, "SELECT * FROM plain ORDER BY rowid") == lines(&samples), "{context}");
         samples.sort();
-        assert!(theirs(&db, "SELECT * FROM keyed") == lines(&samples), "{what}");
+        assert!(theirs(&db, "SELECT * FROM keyed") == lines(&samples), "{context}");
         db.execute_batch(
             "INSERT INTO keyed SELECT number, 'new' || text, real FROM plain; DELETE FROM plain WHERE rowid % 2",
         )
         .unwrap();
-        assert_whole(&db, &what);
+        assert_whole(&db, &context);
     }
 }
 
@@ -134,7 +134,7 @@ fn a_schema_of_any_length_has_its_root_on_the_first_page() {
 }
 
 #[test]
-fn what_sqlite_writes_is_read_at_every_size_of_page() {
+fn reader_reads_sqlite_files_of_every_page_size() {
     for size in [512, 4_096, 65_536] {
         let scratch = Scratch::new("sizes");
         let db = scratch.open();
@@ -153,7 +153,7 @@ fn what_sqlite_writes_is_read_at_every_size_of_page() {
 }
 
 #[test]
-fn a_log_counts_up_to_its_last_whole_commit() {
+fn wal_is_read_up_to_its_last_complete_commit() {
     let scratch = Scratch::new("log");
     let db = scratch.open();
     db.execute_batch(&format!("{PLAIN}; PRAGMA journal_mode = WAL")).unwrap();
@@ -169,14 +169,14 @@ fn a_log_counts_up_to_its_last_whole_commit() {
     assert_eq!([count(&file, &[]), count(&file, &log), count(&file, &log[..log.len() - 1])], [0, 2, 1]);
     *log.last_mut().unwrap() ^= 1;
     assert_eq!(count(&file, &log), 1);
-    // After a checkpoint the log begins anew, and old frames stay behind the new ones.
+    // After a checkpoint the log restarts, and stale frames remain after the new ones.
     db.execute_batch("PRAGMA wal_checkpoint(RESTART); DELETE FROM plain WHERE rowid = 2").unwrap();
     assert_eq!(count(&scratch.bytes("db"), &scratch.bytes("db-wal")), 1);
 }
 
 #[test]
 fn a_damaged_file_gives_rows_or_an_error() {
-    let file = written(&samples((0..24).map(|it| it * 200)));
+    let file = written(&samples((0..24).map(|i| i * 200)));
     let read = |file: &[u8]| {
         let reader = Reader::new(file, &[])?;
         ["plain", "keyed"].into_iter().try_for_each(|table| reader.rows(table, &mut |_, _| Ok(())))
@@ -190,8 +190,8 @@ fn a_damaged_file_gives_rows_or_an_error() {
         for _ in 0..6 {
             // Headers and pointers are at the start of a page, and the cells of interior pages at its end.
             let page = rng.bits() as usize % (file.len() / 4_096);
-            let at = page * 4_096 + (4_096 - 24 + rng.bits() as usize % if page == 0 { 140 } else { 48 }) % 4_096;
-            file[at] = (rng.bits() as u8) >> rng.below(8);
+            let offset = page * 4_096 + (4_096 - 24 + rng.bits() as usize % if page == 0 { 140 } else { 48 }) % 4_096;
+            file[offset] = (rng.bits() as u8) >> rng.below(8);
         }
         refused += usize::from(read(&file).is_err());
     }

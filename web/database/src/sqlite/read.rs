@@ -1,4 +1,4 @@
-//! Reads a table from its first row to its last. Any bytes give rows or [`Damaged`], in a time linear in their length.
+//! Scans whole tables. Arbitrary input yields either rows or [`Damaged`], in time linear in its length.
 
 use super::record::{self, Encoding, Value};
 use super::{
@@ -9,10 +9,16 @@ use super::{
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// SQLite follows no deeper tree either.
+/// The maximum depth of a b-tree, which is also SQLite's limit.
 const DEPTH_MAX: usize = 20;
+/// The smallest usable page size that the file format allows.
+const USABLE_MIN: usize = 480;
+/// The offset of the cell count in a b-tree page's header.
+const CELL_COUNT_OFFSET: usize = 3;
+/// The offset of the rightmost child's page number in an interior page's header.
+const RIGHT_CHILD_OFFSET: usize = 8;
 
-/// True for the start of a database.
+/// Returns whether `head` is the start of an SQLite database.
 pub fn is_database(head: &[u8]) -> bool {
     head.starts_with(MAGIC)
 }
@@ -20,27 +26,27 @@ pub fn is_database(head: &[u8]) -> bool {
 /// A database in memory.
 pub struct Reader<'a> {
     file: &'a [u8],
-    logged: BTreeMap<u32, &'a [u8]>,
+    /*>>wal_pages*/ logged: BTreeMap<u32, &'a [u8]>,
     page_size: usize,
-    /// Invariant: from 480 to `page_size`.
+    /// The usable bytes per page. Invariant: between 480 and `page_size`.
     usable: usize,
 }
 
-/// Takes the rowid, which is 0 in a table without, and the values.
+/// A callback that receives a row's rowid (0 in a `WITHOUT ROWID` table) and values.
 type Visit<'v> = dyn FnMut(i64, &[Value]) -> Result<(), Damaged> + 'v;
 
 impl<'a> Reader<'a> {
-    /// A file with its write-ahead log, which may be empty.
+    /// Creates a reader for `file` and its write-ahead `log`, which may be empty.
     ///
     /// # Errors
-    /// The header is not SQLite's, or the file is shorter than it says.
+    /// Returns an error if the header is not SQLite's, or the file is shorter than the header declares.
     pub fn new(file: &'a [u8], log: &'a [u8]) -> Result<Self, Damaged> {
         let page_size = match u16_at(file, PAGE_SIZE_OFFSET)? {
             1 => 1 << 16,
             size => size,
         };
         let usable = page_size.saturating_sub((*file.get(RESERVED_OFFSET).ok_or(Damaged)?).into());
-        if !is_database(file) || !page_size.is_power_of_two() || usable < 480 {
+        if !is_database(file) || !page_size.is_power_of_two() || usable < USABLE_MIN {
             return Err(Damaged);
         }
         let reader = Self { file, logged: wal::pages(log, page_size), page_size, usable };
@@ -52,33 +58,33 @@ impl<'a> Reader<'a> {
         Ok(reader)
     }
 
-    /// `PRAGMA application_id` and `PRAGMA user_version`.
+    /// Returns the values of `PRAGMA application_id` and `PRAGMA user_version`.
     ///
     /// # Errors
-    /// There is no first page.
+    /// Returns an error if the first page is missing.
     pub fn identity(&self) -> Result<(i32, i32), Damaged> {
         let header = self.page(1)?;
         Ok((u32_at(header, APPLICATION_ID_OFFSET)?.cast_signed(), u32_at(header, USER_VERSION_OFFSET)?.cast_signed()))
     }
 
-    /// True when it has neither tables nor views.
+    /// Returns whether the database has neither tables nor views.
     ///
     /// # Errors
-    /// There is no first page.
+    /// Returns an error if the first page is missing.
     pub fn is_empty(&self) -> Result<bool, Damaged> {
         let first = self.page(1)?;
-        Ok(first[HEADER] == Tree::Table.flag(true) && u16_at(first, HEADER + 3)? == 0)
+        Ok(first[HEADER] == Tree::Table.flag(true) && u16_at(first, HEADER + CELL_COUNT_OFFSET)? == 0)
     }
 
     /// Visits the rows of a table in the order of its key. In a table `WITHOUT ROWID` the key's columns come first.
     ///
     /// # Errors
-    /// There is no such table, its pages are damaged, or `visit` says so.
+    /// Returns an error if the table does not exist, its pages are damaged, or `visit` fails.
     pub fn rows(&self, table: &str, visit: &mut Visit) -> Result<(), Damaged> {
         self.walk(self.root(table)?.ok_or(Damaged)?, visit)
     }
 
-    /// The first page of a table; `None` when there is no such table.
+    /// Returns the number of the root page of `table`, or `None` if there is no such table.
     pub(crate) fn root(&self, table: &str) -> Result<Option<u32>, Damaged> {
         let mut root = None;
         self.walk(1, &mut |_, row| {
@@ -102,7 +108,7 @@ impl<'a> Reader<'a> {
         Walk { reader: self, encoding, seen: BTreeSet::new(), bytes_left }.tree(root, 0, visit)
     }
 
-    /// The usable bytes of a page.
+    /// Returns the usable bytes of a page, preferring the version in the write-ahead log.
     fn page(&self, number: u32) -> Result<&'a [u8], Damaged> {
         let stored = || self.file.chunks_exact(self.page_size).nth(number.checked_sub(1)? as usize);
         Ok(&self.logged.get(&number).copied().or_else(stored).ok_or(Damaged)?[..self.usable])
@@ -113,9 +119,9 @@ impl<'a> Reader<'a> {
 struct Walk<'a> {
     reader: &'a Reader<'a>,
     encoding: Encoding,
-    /// Pages that point in a circle would be read for ever.
+    /// The pages visited so far, used to detect cycles.
     seen: BTreeSet<u32>,
-    /// Cells that overlap would make more records than the file has room for.
+    /// The remaining budget of record bytes, which stops overlapping cells from yielding more data than the file holds.
     bytes_left: usize,
 }
 
@@ -126,8 +132,8 @@ impl<'a> Walk<'a> {
         let is_leaf = page[start] & 8 != 0;
         let tree = [Tree::Table, Tree::Index].into_iter().find(|tree| tree.flag(is_leaf) == page[start]);
         let tree = tree.filter(|_| depth < DEPTH_MAX).ok_or(Damaged)?;
-        for place in 0..u16_at(page, start + 3)? {
-            let mut cell = page.get(u16_at(page, start + page_header(is_leaf) + 2 * place)?..).ok_or(Damaged)?;
+        for cell_index in 0..u16_at(page, start + CELL_COUNT_OFFSET)? {
+            let mut cell = page.get(u16_at(page, start + page_header(is_leaf) + 2 * cell_index)?..).ok_or(Damaged)?;
             if !is_leaf {
                 self.tree(u32_at(cell, 0)?, depth + 1, visit)?;
                 cell = &cell[4..];
@@ -138,7 +144,7 @@ impl<'a> Walk<'a> {
                 visit(rowid, &record::decode(&self.record(tree, cell, length)?, self.encoding, &mut Vec::new())?)?;
             }
         }
-        if is_leaf { Ok(()) } else { self.tree(u32_at(page, start + 8)?, depth + 1, visit) }
+        if is_leaf { Ok(()) } else { self.tree(u32_at(page, start + RIGHT_CHILD_OFFSET)?, depth + 1, visit) }
     }
 
     fn record(&mut self, tree: Tree, cell: &'a [u8], length: usize) -> Result<Cow<'a, [u8]>, Damaged> {
@@ -147,8 +153,8 @@ impl<'a> Walk<'a> {
         let mut record = Cow::Borrowed(local);
         while record.len() < length {
             link = self.page(u32_at(link, 0)?)?;
-            let more = (length - record.len()).min(link.len() - 4);
-            record.to_mut().extend_from_slice(&link[4..4 + more]);
+            let chunk_len = (length - record.len()).min(link.len() - 4);
+            record.to_mut().extend_from_slice(&link[4..4 + chunk_len]);
         }
         Ok(record)
     }

@@ -1,9 +1,9 @@
-//! A row as bytes: a header with the serial type of each value, then the values.
+//! SQLite's record format: a header with the serial type of each value, followed by the values.
 
 use super::Damaged;
 use std::cmp::Ordering;
 
-/// SQLite's own limit, as it is usually compiled.
+/// The maximum number of columns, which is SQLite's default limit.
 const COLUMNS_MAX: usize = 2_000;
 /// The lengths of integers with the serial types 1 to 6.
 const WIDTHS: [usize; 6] = [1, 2, 3, 4, 6, 8];
@@ -11,20 +11,20 @@ const WIDTHS: [usize; 6] = [1, 2, 3, 4, 6, 8];
 /// A value of a row.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Value<'a> {
-    /// Nothing.
+    /// SQL `NULL`.
     Null,
-    /// An integer. SQLite also stores a whole number of a `REAL` column so.
+    /// An integer. SQLite also uses this form for whole numbers in a `REAL` column.
     Integer(i64),
     /// A float.
     Real(f64),
     /// A text in UTF-8.
     Text(&'a str),
-    /// Other bytes.
+    /// Binary data.
     Blob(&'a [u8]),
 }
 
 impl Value<'_> {
-    /// The order of keys, with the collation `BINARY`.
+    /// Compares two values as keys, using the `BINARY` collation.
     pub(super) fn order(&self, other: &Self) -> Ordering {
         let rank = |value: &Self| match *value {
             Self::Null => (0, 0.0),
@@ -34,23 +34,23 @@ impl Value<'_> {
             Self::Blob(_) => (3, 0.0),
         };
         match (self, other) {
-            (Self::Integer(own), Self::Integer(other)) => own.cmp(other),
-            (Self::Text(own), Self::Text(other)) => own.cmp(other),
-            (Self::Blob(own), Self::Blob(other)) => own.cmp(other),
+            (Self::Integer(left), Self::Integer(right)) => left.cmp(right),
+            (Self::Text(left), Self::Text(right)) => left.cmp(right),
+            (Self::Blob(left), Self::Blob(right)) => left.cmp(right),
             _ => rank(self).partial_cmp(&rank(other)).unwrap_or(Ordering::Equal),
         }
     }
 }
 
-/// How a file spells its texts.
+/// The text encoding of a database.
 #[derive(Clone, Copy)]
 pub enum Encoding {
     Utf8,
-    /// With the order of a code unit's bytes.
+    /// UTF-16, with the function that reads a code unit in the file's byte order.
     Utf16(fn([u8; 2]) -> u16),
 }
 
-/// `texts` is empty, and takes those that have to be converted.
+/// Decodes `record` into its values. `texts` must be empty, and receives the strings converted from UTF-16.
 pub fn decode<'a>(
     record: &'a [u8],
     encoding: Encoding,
@@ -74,8 +74,8 @@ pub fn decode<'a>(
             10 | 11 => return Err(Damaged),
             _ => match (take((serial - 12) / 2)?, serial % 2) {
                 (bytes, 1) if let Encoding::Utf16(unit) = encoding => {
-                    let letters = char::decode_utf16(bytes.as_chunks().0.iter().copied().map(unit));
-                    texts.push((values.len(), letters.map(|it| it.unwrap_or(char::REPLACEMENT_CHARACTER)).collect()));
+                    let chars = char::decode_utf16(bytes.as_chunks().0.iter().copied().map(unit));
+                    texts.push((values.len(), chars.map(|ch| ch.unwrap_or(char::REPLACEMENT_CHARACTER)).collect()));
                     Value::Null
                 }
                 (bytes, 1) if let Ok(text) = str::from_utf8(bytes) => Value::Text(text),
@@ -102,10 +102,10 @@ pub fn encode(values: &[Value]) -> Vec<u8> {
             Value::Integer(number @ (0 | 1)) => 8 + number as usize,
             Value::Integer(number) => {
                 let bytes = number.to_be_bytes();
-                let place = WIDTHS.iter().position(|width| signed(&bytes[8 - width..]) == number).unwrap_or(5);
-                put(&bytes[8 - WIDTHS[place]..], place + 1)
+                let width_index = WIDTHS.iter().position(|width| signed(&bytes[8 - width..]) == number).unwrap_or(5);
+                put(&bytes[8 - WIDTHS[width_index]..], width_index + 1)
             }
-            // As SQLite stores it.
+            // SQLite stores NaN as NULL.
             Value::Real(number) if number.is_nan() => 0,
             Value::Real(number) => put(&number.to_be_bytes(), 7),
             Value::Text(text) => put(text.as_bytes(), 13 + 2 * text.len()),
@@ -113,10 +113,10 @@ pub fn encode(values: &[Value]) -> Vec<u8> {
         };
         put_varint(&mut types, serial);
     }
-    // The header's length counts the bytes that state it.
-    let own = (1..).find(|own| (types.len() + own) >> (7 * own) == 0).unwrap_or(1);
-    let mut record = Vec::with_capacity(own + types.len() + body.len());
-    put_varint(&mut record, types.len() + own);
+    // The header's length includes the varint that encodes it.
+    let varint_len = (1..).find(|varint_len| (types.len() + varint_len) >> (7 * varint_len) == 0).unwrap_or(1);
+    let mut record = Vec::with_capacity(varint_len + types.len() + body.len());
+    put_varint(&mut record, types.len() + varint_len);
     record.extend(types);
     record.extend(body);
     record
@@ -135,19 +135,19 @@ pub fn read_varint(bytes: &mut &[u8]) -> Result<u64, Damaged> {
     Ok(number << 8 | u64::from(*bytes.split_off_first().ok_or(Damaged)?))
 }
 
-/// A varint that counts something in memory.
+/// Reads a varint as a `usize`.
 pub fn read_length(bytes: &mut &[u8]) -> Result<usize, Damaged> {
     read_varint(bytes)?.try_into().map_err(|_| Damaged)
 }
 
-/// Lengths and counts of what is in memory are below 2^56, so the ninth byte is never needed.
+/// Appends `number` as a varint. In-memory lengths and counts are below 2^56, so the ninth byte is never needed.
 pub fn put_varint(bytes: &mut Vec<u8>, number: usize) {
     let groups = (usize::BITS - number.leading_zeros()).div_ceil(7);
     bytes.extend((1..groups).rev().map(|group| (number >> (7 * group)) as u8 | 0x80));
     bytes.push(number as u8 & 0x7f);
 }
 
-/// Big-endian, in two's complement.
+/// Decodes a big-endian two's complement integer.
 fn signed(bytes: &[u8]) -> i64 {
     let sign = if bytes.first().is_some_and(|first| *first >= 0x80) { -1 } else { 0 };
     bytes.iter().fold(sign, |number, byte| number << 8 | i64::from(*byte))

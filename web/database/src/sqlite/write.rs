@@ -1,4 +1,4 @@
-//! Writes a new database: each b-tree from its sorted rows, leaves first, with every page as full as it gets.
+//! Writes a new database. Each b-tree is bulk-loaded from its sorted rows, leaves first, with pages filled as far as possible.
 
 use super::record::{self, Value, put_varint};
 use super::{
@@ -7,12 +7,12 @@ use super::{
 };
 
 const PAGE: usize = 4_096;
-/// SQLite keeps the page at this byte for its locks.
+/// The limit on the file's size. SQLite reserves the page at this offset for locking.
 const LENGTH_MAX: usize = 1 << 30;
-/// SQLite takes a shorter cell for one of this length.
+/// The minimum size of a cell. SQLite treats shorter cells as having this length.
 const CELL_MIN: usize = 4;
 
-/// A database that is being made.
+/// A builder for a database file.
 pub struct Writer {
     file: Vec<u8>,
     /// The records of `sqlite_schema`.
@@ -21,7 +21,7 @@ pub struct Writer {
 
 /// The cells of all pages at one depth of a tree, in order.
 struct Level {
-    /// Those of interior pages begin with the number of their left child.
+    /// The encoded cells. An interior cell begins with the page number of its left child.
     cells: Vec<Vec<u8>>,
     /// The child to the right of the last cell; `None` for leaves.
     right: Option<[u8; 4]>,
@@ -34,8 +34,7 @@ impl Default for Writer {
 }
 
 impl Writer {
-    /// Adds a table whose rowids count from 1. A column that is the rowid has to be [`Value::Null`]. `unique` has the columns
-    /// of each other `PRIMARY KEY` and `UNIQUE` in `sql`, in its order: SQLite expects an index for each.
+    /// Adds a table whose rowids count from 1. A column that aliases the rowid must be [`Value::Null`]. `unique` lists the columns of every other `PRIMARY KEY` and `UNIQUE` constraint in `sql`, in order, because SQLite expects an index for each.
     pub fn table(&mut self, name: &str, sql: &str, unique: &[&[usize]], rows: &[Vec<Value>]) {
         let root = self.tree(Tree::Table, rows.iter().map(|row| record::encode(row)).collect(), false);
         self.declare(["table", name, name], root, Value::Text(sql));
@@ -48,7 +47,7 @@ impl Writer {
         }
     }
 
-    /// Adds a table `WITHOUT ROWID` whose first `key` columns are its primary key. Of rows with one key the last counts.
+    /// Adds a `WITHOUT ROWID` table whose first `key` columns are its primary key. Among rows with equal keys, the last one wins.
     pub fn table_without_rowid(&mut self, name: &str, sql: &str, key: usize, rows: Vec<Vec<Value>>) {
         let root = self.index(rows, key);
         self.declare(["table", name, name], root, Value::Text(sql));
@@ -59,7 +58,7 @@ impl Writer {
         self.declare(["view", name, name], 0, Value::Text(sql));
     }
 
-    /// The file, with `PRAGMA application_id` and `PRAGMA user_version`; `None` from 1 GiB on.
+    /// Sets `PRAGMA application_id` and `PRAGMA user_version` and returns the file, or `None` if it reaches 1 GiB.
     pub fn finish(mut self, (application, version): (i32, i32)) -> Option<Vec<u8>> {
         const SCHEMA_COOKIE_OFFSET: usize = 40;
         const SCHEMA_FORMAT_OFFSET: usize = 44;
@@ -69,10 +68,10 @@ impl Writer {
         self.tree(Tree::Table, schema, true);
         let mut file = Some(self.file).filter(|file| file.len() < LENGTH_MAX)?;
         file[..PAGE_SIZE_OFFSET].copy_from_slice(MAGIC);
-        let [high, low] = (PAGE as u16).to_be_bytes();
+        let [high_byte, low_byte] = (PAGE as u16).to_be_bytes();
         // A rollback journal, no reserved bytes, and the three fixed fractions of a page that a record may take.
-        file[PAGE_SIZE_OFFSET..CHANGES_OFFSET].copy_from_slice(&[high, low, 1, 1, 0, 64, 32, 32]);
-        for (at, word) in [
+        file[PAGE_SIZE_OFFSET..CHANGES_OFFSET].copy_from_slice(&[high_byte, low_byte, 1, 1, 0, 64, 32, 32]);
+        for (offset, word) in [
             (CHANGES_OFFSET, 1),
             (PAGE_COUNT_OFFSET, (file.len() / PAGE) as u32),
             (SCHEMA_COOKIE_OFFSET, 1),
@@ -82,7 +81,7 @@ impl Writer {
             (APPLICATION_ID_OFFSET, application.cast_unsigned()),
             (VALID_FOR_OFFSET, 1),
         ] {
-            file[at..at + 4].copy_from_slice(&word.to_be_bytes());
+            file[offset..offset + 4].copy_from_slice(&word.to_be_bytes());
         }
         Some(file)
     }
@@ -93,16 +92,16 @@ impl Writer {
     }
 
     fn index(&mut self, mut rows: Vec<Vec<Value>>, key: usize) -> u32 {
-        let order = |own: &Vec<Value>, other: &Vec<Value>| {
-            let mut columns = own.iter().zip(other).take(key).map(|(own, other)| own.order(other));
+        let order = |left: &Vec<Value>, right: &Vec<Value>| {
+            let mut columns = left.iter().zip(right).take(key).map(|(left, right)| left.order(right));
             columns.find(|order| order.is_ne()).unwrap_or(std::cmp::Ordering::Equal)
         };
         rows.sort_by(order);
-        let latest = rows.chunk_by(|own, other| order(own, other).is_eq()).filter_map(<[_]>::last);
+        let latest = rows.chunk_by(|left, right| order(left, right).is_eq()).filter_map(<[_]>::last);
         self.tree(Tree::Index, latest.map(|row| record::encode(row)).collect(), false)
     }
 
-    /// The number of its root, which for the schema is page 1.
+    /// Writes a b-tree of `records` and returns its root's page number, which is 1 for the schema.
     fn tree(&mut self, tree: Tree, records: Vec<Vec<u8>>, is_schema: bool) -> u32 {
         let cells = (1..).zip(records).map(|(rowid, record)| self.cell(tree, rowid, &record)).collect();
         let mut level = Level { cells, right: None };
@@ -121,13 +120,13 @@ impl Writer {
         // The leaves of a table keep all rows. Elsewhere the cell between two pages moves up.
         let keeps_all = is_leaf && tree == Tree::Table;
         let mut rest = &cells[..];
-        let mut above = Vec::new();
+        let mut parent_cells = Vec::new();
         loop {
             let page = self.allocate();
             let mut count = fitting_count(rest, is_leaf, 0);
             if count == rest.len() {
                 self.fill(page, tree, rest, *right);
-                return Level { cells: above, right: Some(page.to_be_bytes()) };
+                return Level { cells: parent_cells, right: Some(page.to_be_bytes()) };
             }
             let mut divider = page.to_be_bytes().to_vec();
             if keeps_all {
@@ -135,18 +134,18 @@ impl Writer {
                 rest = &rest[count..];
                 put_varint(&mut divider, cells.len() - rest.len());
             } else {
-                // The last page needs a cell, too. A page has room for four such cells at least.
+                // Leave a cell for the last page. At least four such cells fit on a page, so this one is not emptied.
                 count -= usize::from(count + 1 == rest.len());
                 let (child, between) = rest[count].split_at(if is_leaf { 0 } else { 4 });
                 self.fill(page, tree, &rest[..count], child.try_into().ok());
                 divider.extend_from_slice(between);
                 rest = &rest[count + 1..];
             }
-            above.push(divider);
+            parent_cells.push(divider);
         }
     }
 
-    /// The cell of a leaf. What it has no room for goes into overflow pages.
+    /// Encodes `record` as a leaf cell, and writes the part that does not fit to overflow pages.
     fn cell(&mut self, tree: Tree, rowid: usize, record: &[u8]) -> Vec<u8> {
         let (local, overflow) = record.split_at(tree.local_size(record.len(), PAGE));
         let mut cell = Vec::with_capacity(local.len() + 12);
@@ -156,12 +155,12 @@ impl Writer {
         }
         cell.extend_from_slice(local);
         let count = overflow.len().div_ceil(PAGE - 4);
-        for (place, piece) in overflow.chunks(PAGE - 4).enumerate() {
+        for (index, piece) in overflow.chunks(PAGE - 4).enumerate() {
             let number = self.allocate();
-            if place == 0 {
+            if index == 0 {
                 cell.extend(number.to_be_bytes());
             }
-            let next = if place + 1 < count { number + 1 } else { 0 };
+            let next = if index + 1 < count { number + 1 } else { 0 };
             let page = self.page(number);
             page[..4].copy_from_slice(&next.to_be_bytes());
             page[4..4 + piece.len()].copy_from_slice(piece);
@@ -172,14 +171,14 @@ impl Writer {
     fn fill(&mut self, number: u32, tree: Tree, cells: &[Vec<u8>], right: Option<[u8; 4]>) {
         let page = self.page(number);
         let start = if number == 1 { HEADER } else { 0 };
-        let put = |page: &mut [u8], at: usize, number: usize| {
-            page[start + at..][..2].copy_from_slice(&(number as u16).to_be_bytes());
+        let put = |page: &mut [u8], offset: usize, number: usize| {
+            page[start + offset..][..2].copy_from_slice(&(number as u16).to_be_bytes());
         };
         let mut content = PAGE;
-        for (place, cell) in cells.iter().enumerate() {
+        for (index, cell) in cells.iter().enumerate() {
             content -= cell.len().max(CELL_MIN);
             page[content..content + cell.len()].copy_from_slice(cell);
-            put(page, page_header(right.is_none()) + 2 * place, content);
+            put(page, page_header(right.is_none()) + 2 * index, content);
         }
         page[start] = tree.flag(right.is_none());
         put(page, 3, cells.len());
@@ -199,7 +198,7 @@ impl Writer {
     }
 }
 
-/// How many of the first cells a page holds whose header is at `start`.
+/// Returns how many leading `cells` fit on a page whose header begins at offset `start`.
 fn fitting_count(cells: &[Vec<u8>], is_leaf: bool, start: usize) -> usize {
     let mut used = start + page_header(is_leaf);
     let fits = |cell: &&Vec<u8>| {
