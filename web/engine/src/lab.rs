@@ -9,24 +9,24 @@ use js_sys::{Array, Date};
 use switchyard_lab::protocol::Reply;
 use wasm_bindgen::{JsCast, JsValue};
 
-/// The least time between two reports of progress, in milliseconds: the page renders for each.
+/// The minimum interval between progress reports, in milliseconds. The page re-renders for each one.
 const PROGRESS_INTERVAL_MS: f64 = 100.0;
 
-/// Takes requests and answers them.
+/// Starts answering the page's requests.
 pub fn serve() {
-    // The handler of the last source: a long history is read and judged once, and drawn many times.
-    let mut open: Option<(JsValue, Result<Handler, String>)> = None;
+    // Cache the handler of the last source, so that a long history is parsed and checked once but can be drawn many times.
+    let mut cached: Option<(JsValue, Result<Handler, String>)> = None;
     scope::listen(move |message| {
         let message: Array = message.unchecked_into();
         let request = message.get(0).as_string().unwrap_or_default();
         let source = message.get(1);
-        open.take_if(|(known, _)| *known != source);
+        cached.take_if(|(cached_source, _)| *cached_source != source);
         let (_, handler) =
-            open.get_or_insert_with(|| (source.clone(), Handler::open(&source.as_string().unwrap_or_default())));
-        let mut reported = Date::now();
+            cached.get_or_insert_with(|| (source.clone(), Handler::open(&source.as_string().unwrap_or_default())));
+        let mut last_report_ms = Date::now();
         let mut report = |progress: Reply| {
-            if Date::now() - reported >= PROGRESS_INTERVAL_MS {
-                reported = Date::now();
+            if Date::now() - last_report_ms >= PROGRESS_INTERVAL_MS {
+                last_report_ms = Date::now();
                 post(&progress);
             }
         };

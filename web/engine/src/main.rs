@@ -1,5 +1,4 @@
-//! The engine: the program of the background workers of both the playground and the laboratory. It has all of the core, so
-//! that the pages need only what they show, and a reader of both fetches it once.
+//! The engine: the program that the web workers of the playground and the laboratory run. It contains the whole core, so the pages only need the code for what they display, and a user of both downloads it once.
 
 mod scope;
 mod playground;

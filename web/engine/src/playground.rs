@@ -12,12 +12,12 @@ use switchyard_picture::worker::{Job, Request, WorkerMessage, file};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 
-/// Steps between two looks at the clock.
+/// Number of simulation steps between two checks of the wall clock.
 const STEPS: u64 = 20_000;
-/// How often the worker tells how far it is, in milliseconds.
+/// The interval between progress reports, in milliseconds.
 const PROGRESS_INTERVAL_MS: f64 = 80.0;
 
-/// Takes jobs and does them.
+/// Starts handling the page's jobs and requests.
 pub fn serve() {
     std::panic::set_hook(Box::new(|info| post_message(&WorkerMessage::Failed(info.to_string()))));
     listen(|message| {
@@ -38,7 +38,7 @@ fn reply(outcome: Result<WorkerMessage, String>) {
     }
 }
 
-/// Answers a request, which files may follow.
+/// Answers a message that consists of a JSON request followed by any attached files.
 async fn answer(message: Array) {
     let written = match serde_json::from_str(&message.get(0).as_string().unwrap_or_default()) {
         Ok(Request::Cluster(question)) => {
@@ -53,8 +53,7 @@ async fn answer(message: Array) {
     reply(written.map(WorkerMessage::Written));
 }
 
-/// Does a job.
-fn work(job: Job) -> Result<WorkerMessage, String> {
+/*>>run_job*/ fn work(job: Job) -> Result<WorkerMessage, String> {
     match job {
         Job::Sweep { scenario, additions, settings, rhos, seeds } => {
             sweep(&RunConfig::new(*scenario, additions), &settings, rhos, seeds).map(WorkerMessage::Done)
@@ -62,22 +61,22 @@ fn work(job: Job) -> Result<WorkerMessage, String> {
         Job::Trial(scenario, additions, plan, trial) => {
             Ok(WorkerMessage::Tried(trial, plan.run(RunConfig::new(*scenario, additions), trial)))
         }
-        Job::Write(order) => order.render().map(WorkerMessage::Written),
-        Job::Frames { order, moments } => {
-            order.frames(moments.into_iter().map(Time))?.for_each(|frame| reply(Ok(WorkerMessage::Written(frame))));
+        Job::Write(request) => request.render().map(WorkerMessage::Written),
+        Job::Frames { order: request, moments: times } => {
+            request.frames(times.into_iter().map(Time))?.for_each(|frame| reply(Ok(WorkerMessage::Written(frame))));
             Ok(WorkerMessage::Ready)
         }
     }
 }
 
-/// Sweeps, and tells now and then how far it is.
+/// Runs a load sweep, and posts its progress periodically.
 fn sweep(config: &RunConfig, settings: &[Setting], rhos: Vec<f64>, seeds: u32) -> Result<Curves, String> {
     let sweep = race::Sweep::from_config(config, settings, rhos, seeds);
-    let mut sweep = sweep.map_err(|refused| refused.to_string())?;
-    let mut told_ms = js_sys::Date::now();
-    while !sweep.advance(STEPS).map_err(|refused| refused.to_string())? {
-        if js_sys::Date::now() - told_ms > PROGRESS_INTERVAL_MS {
-            told_ms = js_sys::Date::now();
+    let mut sweep = sweep.map_err(|error| error.to_string())?;
+    let mut last_report_ms = js_sys::Date::now();
+    while !sweep.advance(STEPS).map_err(|error| error.to_string())? {
+        if js_sys::Date::now() - last_report_ms > PROGRESS_INTERVAL_MS {
+            last_report_ms = js_sys::Date::now();
             post_message(&WorkerMessage::Progress(sweep.progress(), sweep.curves()));
         }
     }

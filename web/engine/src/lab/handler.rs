@@ -1,4 +1,4 @@
-//! The request handler for one subject, which caches its last verdict and curve. Nothing here needs a browser.
+//! The request handler for one laboratory input, which caches its last verdict and probability curve. It needs no browser.
 
 use super::search;
 use switchyard::import::ForeignFile;
@@ -7,18 +7,18 @@ use switchyard_diagram::{Caption, Chance, Judged, Options, Scale, View, chances,
 use switchyard_history::{Criterion, Question};
 use switchyard_lab::protocol::{Catalogue, ConsistencyModel, DrawOptions, RenderedSource, Reply, Request, SourceInfo};
 
-/// What the page opens with.
+/// The built-in example that the page opens by default.
 const DEFAULT_BUILTIN: &str = "lock-without-fencing";
-/// The most bytes that the editor takes: a browser lays a text field out within one frame.
+/// The maximum size of an editable text in bytes, because a browser lays out a text field within a single frame.
 const EDITED_MAX: usize = 100_000;
-/// The longest link: the address is written again at each choice, and has to fit into a message.
+/// The maximum length of a link. The URL is rewritten at every change of options, and must fit into a message.
 const LINK_MAX: usize = 32_000;
-/// The most keys that the page lists.
+/// The maximum number of a history's keys that the page lists.
 const KEYS_MAX: usize = 200;
-/// How many futures are sampled from each moment.
+/// Number of random continuations sampled from each point in time.
 const SAMPLES: u32 = 40;
 
-/// The built-ins and the consistency models.
+/// Returns the built-in examples and the consistency models.
 pub fn catalogue() -> Catalogue {
     let group = |group: Group| {
         let members = builtins().filter(|builtin| builtin.group == group);
@@ -34,46 +34,46 @@ pub fn catalogue() -> Catalogue {
     }
 }
 
-/// An open subject.
+/// An opened input with its cached results.
 pub struct Handler {
     input: LabInput,
     about: SourceInfo,
-    /// The model that was asked for last, with what came of it.
+    /// The most recently requested consistency model, and the result of checking it.
     last_check: Option<(Option<Criterion>, CheckResult)>,
-    /// The condition that was asked for last, with its curve.
+    /// The most recently requested condition, and its probability curve.
     curve: Option<(String, Vec<Chance>, Scale)>,
 }
 
 enum CheckResult {
-    /// A scenario of the scheduler has no recording.
+    /// The input is a scheduler scenario, which has no recording to check.
     Nothing,
     Judged(Box<Judged>),
-    /// The model is not defined for this history, and why.
+    /// The consistency model does not apply to this history, for the given reason.
     Undefined(Criterion, String),
 }
 
 impl Handler {
-    /// Opens a built-in's name, a link or a file's text; nothing at all stands for the first built-in.
+    /// Opens `source`, which is a built-in's name, a link or a file's text. An empty string selects the default built-in.
     pub fn open(source: &str) -> Result<Self, String> {
         let first = builtins().find(|builtin| builtin.name == DEFAULT_BUILTIN).or_else(|| builtins().next());
         let source = first.filter(|_| source.is_empty()).map_or(source, |builtin| builtin.name);
         ForeignFile::refuse_undrawable(source.as_bytes()).map_err(|kind| kind.to_string())?;
         let input = LabInput::open(source)?;
-        let known = input.about();
+        let info = input.about();
         let name = builtins().find(|builtin| builtin.name == source).map(|builtin| builtin.name.to_owned());
         let about = SourceInfo {
-            title: known.title,
-            summary: known.summary,
-            text: Some(known.text).filter(|text| text.len() <= EDITED_MAX),
-            playground: known.link.clone().filter(|_| known.on_playground),
-            link: name.or(known.link).filter(|link| link.len() <= LINK_MAX),
-            conditions: known.conditions,
-            explorable: known.explorable,
+            title: info.title,
+            summary: info.summary,
+            text: Some(info.text).filter(|text| text.len() <= EDITED_MAX),
+            playground: info.link.clone().filter(|_| info.on_playground),
+            link: name.or(info.link).filter(|link| link.len() <= LINK_MAX),
+            conditions: info.conditions,
+            explorable: info.explorable,
         };
         Ok(Self { input, about, last_check: None, curve: None })
     }
 
-    /// The last reply to a request; `report` gets those before it.
+    /// Handles `request` and returns the final reply. Progress replies are passed to `report`.
     pub fn answer(&mut self, request: Request, report: &mut dyn FnMut(Reply)) -> Result<Reply, String> {
         Ok(match request {
             Request::Show(options) => Reply::Shown(Box::new(self.show(&options)?)),
@@ -82,7 +82,7 @@ impl Handler {
             Request::Explore { depth, states } => Reply::Explored(search::explore(&self.input, depth, states, report)?),
             Request::Futures { condition, options } => {
                 let (curve, scale) = match self.curve.take() {
-                    Some((known, curve, scale)) if known == condition => (curve, scale),
+                    Some((cached, curve, scale)) if cached == condition => (curve, scale),
                     _ => self.input.futures(&condition, SAMPLES)?,
                 };
                 let options = Options { key: None, window: None, ..for_view(&options, View::Operations) };
@@ -96,49 +96,49 @@ impl Handler {
     fn show(&mut self, options: &DrawOptions) -> Result<RenderedSource, String> {
         let requested = options.consistency.as_deref().map(criterion).transpose()?;
         let judgement = match self.last_check.take() {
-            Some((known, judgement)) if known == requested => judgement,
+            Some((cached, judgement)) if cached == requested => judgement,
             _ => self.check_history(requested)?,
         };
-        let mut shown = RenderedSource { about: self.about.clone(), ..RenderedSource::default() };
+        let mut rendered = RenderedSource { about: self.about.clone(), ..RenderedSource::default() };
         match &judgement {
             CheckResult::Nothing => {}
             CheckResult::Undefined(consistency, reason) => {
-                shown.consistency = Some(consistency.words().0.to_owned());
+                rendered.consistency = Some(consistency.words().0.to_owned());
                 let headline =
                     text!("This consistency model does not apply to this history.", "该一致性模型不适用于这段历史。");
                 let headline = headline.of(options.language).to_owned();
                 let summary = reason.clone();
-                shown.story = Some(Caption { holds: None, headline, summary, reasons: Vec::new(), facts: Vec::new() });
+                rendered.story = Some(Caption { holds: None, headline, summary, reasons: Vec::new(), facts: Vec::new() });
             }
             CheckResult::Judged(judged) => {
-                shown.consistency = judged.criterion().map(|it| it.words().0.to_owned());
-                shown.story = Some(judged.story(options.language));
-                shown.views = judged.views();
-                shown.view = options.view.filter(|view| shown.views.contains(view)).or(shown.views.first().copied());
-                shown.keys = if judged.shows_one_key() { judged.keys() } else { Vec::new() };
-                shown.keys.truncate(KEYS_MAX);
-                if let Some(options) = shown.view.map(|view| for_view(options, view)) {
-                    let drawing = shown.drawing.insert(judged.draw(&options));
-                    shown.pages = if drawing.window == drawing.whole { Vec::new() } else { judged.pages(&options) };
+                rendered.consistency = judged.criterion().map(|criterion| criterion.words().0.to_owned());
+                rendered.story = Some(judged.story(options.language));
+                rendered.views = judged.views();
+                rendered.view = options.view.filter(|view| rendered.views.contains(view)).or(rendered.views.first().copied());
+                rendered.keys = if judged.shows_one_key() { judged.keys() } else { Vec::new() };
+                rendered.keys.truncate(KEYS_MAX);
+                if let Some(options) = rendered.view.map(|view| for_view(options, view)) {
+                    let drawing = rendered.drawing.insert(judged.draw(&options));
+                    rendered.pages = if drawing.window == drawing.whole { Vec::new() } else { judged.pages(&options) };
                 }
             }
         }
         self.last_check = Some((requested, judgement));
-        Ok(shown)
+        Ok(rendered)
     }
 
     fn check_history(&self, requested: Option<Criterion>) -> Result<CheckResult, String> {
         let Some(recording) = self.input.recording()? else { return Ok(CheckResult::Nothing) };
-        let asked = effective_criterion(&recording, requested);
-        match (Judged::under(recording, requested), asked) {
+        let effective = effective_criterion(&recording, requested);
+        match (Judged::under(recording, requested), effective) {
             (Ok(judged), _) => Ok(CheckResult::Judged(Box::new(judged))),
-            (Err(error), Some(asked)) => Ok(CheckResult::Undefined(asked, error.to_string())),
+            (Err(error), Some(effective)) => Ok(CheckResult::Undefined(effective, error.to_string())),
             (Err(error), None) => Err(error.to_string()),
         }
     }
 }
 
-/// The model that a recording's history is checked against.
+/// Returns the consistency model that the recording's history is checked against.
 fn effective_criterion(recording: &switchyard_diagram::Recording, requested: Option<Criterion>) -> Option<Criterion> {
     let history = recording.history.as_ref()?;
     requested
@@ -146,7 +146,7 @@ fn effective_criterion(recording: &switchyard_diagram::Recording, requested: Opt
 }
 
 fn criterion(key: &str) -> Result<Criterion, String> {
-    let keys = || Criterion::all().map(|it| it.words().0).collect::<Vec<_>>().join(", ");
+    let keys = || Criterion::all().map(|criterion| criterion.words().0).collect::<Vec<_>>().join(", ");
     Criterion::named(key).ok_or_else(|| format!("consistency: expected one of {}", keys()))
 }
 
@@ -178,11 +178,11 @@ mod tests {
     #[test]
     fn a_history_is_judged_again_under_another_model() -> Result<(), String> {
         let mut handler = Handler::open(STALE)?;
-        for (asked, judged, holds) in [(None, "linearizable", false), (Some("sequential"), "sequential", true)] {
-            let shown = handler.show(&options(asked))?;
-            assert_eq!(shown.consistency.as_deref(), Some(judged));
-            assert_eq!(shown.story.and_then(|it| it.holds), Some(holds));
-            assert_eq!(shown.drawing.map(|drawing| drawing.stops.len()), Some(3));
+        for (requested, judged, holds) in [(None, "linearizable", false), (Some("sequential"), "sequential", true)] {
+            let rendered = handler.show(&options(requested))?;
+            assert_eq!(rendered.consistency.as_deref(), Some(judged));
+            assert_eq!(rendered.story.and_then(|caption| caption.holds), Some(holds));
+            assert_eq!(rendered.drawing.map(|drawing| drawing.stops.len()), Some(3));
         }
         assert!(handler.show(&options(Some("strong"))).is_err_and(|error| error.contains("linearizable, sequential")));
         Ok(())
@@ -191,9 +191,9 @@ mod tests {
     #[test]
     fn every_model_of_the_chooser_can_be_chosen() -> Result<(), String> {
         let mut handler = Handler::open(STALE)?;
-        let keys = catalogue().models.into_iter().map(|it| it.key).collect::<Vec<_>>();
+        let keys = catalogue().models.into_iter().map(|model| model.key).collect::<Vec<_>>();
         for key in ["eventual", "read-uncommitted", "strict-serializable"] {
-            assert!(keys.iter().any(|known| known == key), "{key}");
+            assert!(keys.iter().any(|candidate| candidate == key), "{key}");
         }
         for key in keys {
             assert_eq!(handler.show(&options(Some(&key)))?.consistency, Some(key));
@@ -204,10 +204,10 @@ mod tests {
     #[test]
     fn only_a_long_history_has_pages_and_it_opens_on_the_first() -> Result<(), String> {
         assert_eq!(Handler::open(STALE)?.show(&options(None))?.pages, []);
-        let long: String = (1..=200).map(|it| format!("A,write,x,{it},{it}0,{it}5\n")).collect();
+        let long: String = (1..=200).map(|i| format!("A,write,x,{i},{i}0,{i}5\n")).collect();
         let RenderedSource { pages, drawing, .. } = Handler::open(&long)?.show(&options(None))?;
         assert_eq!(pages.len(), 8);
-        assert_eq!(drawing.map(|it| it.window), Some(pages[0]));
+        assert_eq!(drawing.map(|drawing| drawing.window), Some(pages[0]));
         Ok(())
     }
 

@@ -1,18 +1,18 @@
-//! The core's searches, with their progress and results as the page reads them. The page cancels one by ending its worker.
+//! Runs the core's searches and converts their progress and results for the page. The page cancels a search by terminating its worker.
 
 use std::ops::Range;
 use switchyard::lab::{self, LabInput};
 use switchyard_explore::{Limits, Progress};
 use switchyard_lab::protocol::{Counterexample, Exploration, Reply};
 
-/// The lowest of the seeds with which the condition comes true.
+/// Returns the counterexample for the lowest of `seeds` under which `condition` becomes true.
 pub fn hunt(
-    subject: &LabInput,
+    input: &LabInput,
     condition: &str,
     seeds: Range<u64>,
     report: &mut dyn FnMut(Reply),
 ) -> Result<Option<Counterexample>, String> {
-    let found = subject.hunt(condition, seeds, &mut |tried| {
+    let found = input.hunt(condition, seeds, &mut |tried| {
         report(Reply::Tried(tried));
         true
     })?;
@@ -21,9 +21,9 @@ pub fn hunt(
     }))
 }
 
-/// Every interleaving within the limits.
+/// Explores every interleaving within the limits on `depth` and `states`.
 pub fn explore(
-    subject: &LabInput,
+    input: &LabInput,
     depth: Option<u32>,
     states: u64,
     report: &mut dyn FnMut(Reply),
@@ -32,5 +32,5 @@ pub fn explore(
         report(Reply::Exploring(Exploration { states, transitions, depth, ..Exploration::default() }));
         true
     };
-    subject.explore(&Limits { depth, states, threads: 1 }, &mut progress)
+    input.explore(&Limits { depth, states, threads: 1 }, &mut progress)
 }

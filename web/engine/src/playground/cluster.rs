@@ -9,37 +9,37 @@ thread_local! {
     static LAST_SNAPSHOT: RefCell<Option<(Vec<File>, Snapshot)>> = const { RefCell::new(None) };
 }
 
-/// The answer to a question, in JSON.
+/// Returns the answer to `question` as JSON.
 ///
 /// # Errors
-/// When it comes before a cluster was read.
+/// Returns an error if the question needs a cluster and none has been read yet.
 pub async fn reply(question: Question, attached: Vec<web_sys::File>) -> Result<String, String> {
     let answer = match question {
         Question::ReadExample => read(vec![File { name: "shop.yaml".to_owned(), bytes: cluster::EXAMPLE.into() }]),
         Question::ReadLink(link) => cluster::from_link(&link).and_then(|file| read(vec![file])),
         Question::ReadFiles => contents(attached).await.and_then(read),
-        question => LAST_SNAPSHOT.with_borrow(|read| {
-            let (files, snapshot) = read.as_ref().ok_or("no cluster was read")?;
+        question => LAST_SNAPSHOT.with_borrow(|cached| {
+            let (files, snapshot) = cached.as_ref().ok_or("no cluster was read")?;
             Ok::<_, String>(answer(files, snapshot, &question))
         })?,
     };
     serde_json::to_string(&answer.unwrap_or_else(Answer::Refused)).map_err(|error| error.to_string())
 }
 
-/// Stops once there are more bytes than the core takes, which then says so.
+/// Reads the attached files. Stops once their total size exceeds `DUMP_LIMIT`, which the core then reports as an error.
 async fn contents(attached: Vec<web_sys::File>) -> Result<Vec<File>, Refusal> {
-    let mut all = Vec::new();
+    let mut files = Vec::new();
     let mut size = 0;
     for file in attached {
         let name = file.name();
         let bytes = read::bytes(file).await.map_err(|problem| Refusal::File { name: name.clone(), problem })?;
         size += bytes.len();
-        all.push(File { name, bytes });
+        files.push(File { name, bytes });
         if size > DUMP_LIMIT {
             break;
         }
     }
-    Ok(all)
+    Ok(files)
 }
 
 fn read(files: Vec<File>) -> Result<Answer, Refusal> {
