@@ -1,7 +1,6 @@
 //! The host's side of the interpreter of scripted policies, which is the wasm program in `web/script`.
 //!
-//! A script is met in the middle of reading a scenario, which cannot wait. So the program is loaded synchronously, unless
-//! [`preload`] or [`preload_if_needed`] has fetched it before. The host is reached by reflection, since it may be Node.
+//! Scripts are discovered while a scenario is parsed, which is synchronous. The interpreter is therefore loaded synchronously, unless [`preload`] or [`preload_if_needed`] has already fetched it. Host APIs are accessed by reflection, because the host may be Node.
 
 use js_sys::{Array, Function, Object, Promise, Reflect, Uint8Array};
 use std::cell::{Cell, RefCell};
@@ -12,45 +11,44 @@ use wasm_bindgen_futures::JsFuture;
 
 thread_local! {
     static SOURCE: Cell<fn() -> JsValue> = const { Cell::new(JsValue::undefined) };
-    /// While [`preload_if_needed`] reads: whether a script was met.
+    /// Whether a script was encountered during the dry run of [`preload_if_needed`], or `None` outside it.
     static SAW_SCRIPT: Cell<Option<bool>> = const { Cell::new(None) };
     static LOADED: RefCell<Option<Loaded>> = const { RefCell::new(None) };
 }
 
 type Js<T = JsValue> = Result<T, JsValue>;
 
-/// Lets the scenarios of this program have scripts. `source` returns the interpreter's address or its bytes, when it is needed.
+/// Enables scripted policies in this program. `source` is called on demand and returns the interpreter's URL or bytes.
 pub fn install(source: fn() -> JsValue) {
     SOURCE.set(source);
     interpreter::install(serve);
 }
 
-/// The source for a page or a worker: the file beside the worker's loader, whose name has the same hash. A figure in one
-/// file has the bytes at hand.
+/// Returns the interpreter's source for a page or worker: the URL of the file next to the worker's loader, whose name has the same hash. In a single-file figure, returns the embedded bytes.
 pub fn source_beside_worker() -> JsValue {
     let global = js_sys::global();
-    let named = || {
+    let from_meta_tag = || {
         get(&call(&get(&global, "document")?, "querySelector", &[&"meta[name=switchyard-worker]".into()])?, "content")
     };
-    let loader = || named().or_else(|_| get(&get(&global, "location")?, "href")).ok()?.as_string();
-    let kept = get(&global, "switchyardInterpreter").ok().filter(|kept| !kept.is_undefined());
-    kept.unwrap_or_else(|| loader().unwrap_or_default().replace("_loader.js", "_script.wasm").into())
+    let loader = || from_meta_tag().or_else(|_| get(&get(&global, "location")?, "href")).ok()?.as_string();
+    let embedded = get(&global, "switchyardInterpreter").ok().filter(|embedded| !embedded.is_undefined());
+    embedded.unwrap_or_else(|| loader().unwrap_or_default().replace("_loader.js", "_script.wasm").into())
 }
 
-/// Fetches the interpreter without blocking. Where that fails, the first script tries again and reports it.
+/// Fetches the interpreter without blocking. If that fails, the first script retries and reports the error.
 pub async fn preload() {
     if LOADED.with_borrow(Option::is_none) && SOURCE.get()().as_string().is_some() {
         match fetch().await {
             Ok(loaded) => LOADED.set(Some(loaded)),
             // The site asks its host whether a new deployment has removed the file.
             Err(_) => {
-                drop(get(&js_sys::global(), "switchyardSite").and_then(|it| call(&it, "missing", &[&SOURCE.get()()])))
+                drop(get(&js_sys::global(), "switchyardSite").and_then(|site| call(&site, "missing", &[&SOURCE.get()()])))
             }
         }
     }
 }
 
-/// The same, but only if `read` meets a script. Within `read`, every script is an error.
+/// Runs `read` as a dry run in which every script is an error, and calls [`preload`] if it encountered one.
 pub async fn preload_if_needed(read: impl FnOnce()) {
     if LOADED.with_borrow(Option::is_none) {
         SAW_SCRIPT.set(Some(false));
@@ -63,12 +61,12 @@ pub async fn preload_if_needed(read: impl FnOnce()) {
 
 fn serve(request: Request<'_>) -> Reply {
     let failed = |message: &str| Reply::Failed(Fault::new(0, message));
-    let is_trial = SAW_SCRIPT.replace(SAW_SCRIPT.get().and(Some(true))).is_some();
-    let load = || if is_trial { None } else { Loaded::new(&read().ok()?).ok() };
+    let is_dry_run = SAW_SCRIPT.replace(SAW_SCRIPT.get().and(Some(true))).is_some();
+    let load = || if is_dry_run { None } else { Loaded::new(&read().ok()?).ok() };
     let Some(loaded) = LOADED.take().or_else(load) else {
         return failed("the interpreter of scripts could not be loaded");
     };
-    // After a trap its memory is in no known state, and the next request loads it anew.
+    // After a trap the interpreter's memory is in an unknown state, so drop it. The next request reloads it.
     let Some(reply) = remote::ask(request, |message| loaded.send(message)) else {
         return failed("the script exhausted the interpreter");
     };
@@ -76,11 +74,13 @@ fn serve(request: Request<'_>) -> Reply {
     reply
 }
 
-/// The exports of the program.
+/// The exports of the instantiated interpreter.
 struct Loaded {
     memory: JsValue,
     buffer: JsValue,
-    functions: [Function; 3],
+    reserve: Function,
+serve: Function,
+reply: Function,
 }
 
 impl Loaded {
@@ -89,24 +89,26 @@ impl Loaded {
         let module = construct(&wasm, "Module", &[bytes])?;
         let exports = get(&construct(&wasm, "Instance", &[&module, &Object::new()])?, "exports")?;
         let function = |name| get(&exports, name).map(JsCast::unchecked_into);
-        let functions = [function("reserve")?, function("serve")?, function("reply")?];
-        Ok(Self { memory: get(&exports, "memory")?, buffer: "buffer".into(), functions })
+        let reserve = function("reserve")?;
+let serve = function("serve")?;
+let reply = function("reply")?;
+        Ok(Self { memory: get(&exports, "memory")?, buffer: "buffer".into(), reserve, serve, reply })
     }
 
     fn send(&self, message: &Message<'_>) -> Option<Answer> {
-        let [reserve, serve, reply] = &self.functions;
-        let number = |function: &Function, argument: u32| {
+        let Self { reserve, serve, reply, .. } = self;
+        let call_export = |function: &Function, argument: u32| {
             Some(function.call1(&JsValue::UNDEFINED, &argument.into()).ok()?.as_f64()? as i32 as u32)
         };
-        // The buffer is another one whenever the memory has grown.
+        // Look up the buffer each time, because growing the memory replaces it.
         let bytes = |address, length| {
             let buffer = Reflect::get(&self.memory, &self.buffer).ok()?;
             Some(Uint8Array::new_with_byte_offset_and_length(&buffer, address, length))
         };
         let request = postcard::to_allocvec(message).ok()?;
-        bytes(number(reserve, request.len() as u32)?, request.len() as u32)?.copy_from(&request);
-        let length = number(serve, 0)?;
-        postcard::from_bytes(&bytes(number(reply, 0)?, length)?.to_vec()).ok()
+        bytes(call_export(reserve, request.len() as u32)?, request.len() as u32)?.copy_from(&request);
+        let length = call_export(serve, 0)?;
+        postcard::from_bytes(&bytes(call_export(reply, 0)?, length)?.to_vec()).ok()
     }
 }
 
@@ -116,13 +118,13 @@ async fn fetch() -> Js<Loaded> {
     Loaded::new(&wait(call(&response, "arrayBuffer", &[])?).await?)
 }
 
-/// The bytes of the program, at once.
+/// Returns the interpreter's bytes, fetching them synchronously if necessary.
 fn read() -> Js {
     let source = SOURCE.get()();
     if source.as_string().is_none() {
         return Ok(source);
     }
-    // A window may not wait for a file in another form than text.
+    // A synchronous request from a window can only return text.
     let request = construct(&js_sys::global(), "XMLHttpRequest", &[])?;
     call(&request, "open", &[&"GET".into(), &source, &false.into()])?;
     call(&request, "overrideMimeType", &[&"text/plain; charset=x-user-defined".into()])?;
