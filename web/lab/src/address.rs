@@ -1,21 +1,21 @@
-//! The address: `lab/?view=messages&consistency=causal&key=x#NAME`. The subject stands after the `#`, which no server sees.
+//! The laboratory's URL: `lab/?view=messages&consistency=causal&key=x#NAME`. The input is in the fragment, which is not sent to the server.
 //!
 //! `embed`, `theme` and `language` are read by `static/lab/boot.js`, before the first paint.
 
 use switchyard_diagram::{Language, View, escaped};
 
-/// What the query chooses.
+/// The display options in the URL's query string.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Query {
-    /// Operations or messages.
+    /// The diagram to show: operations or messages.
     pub view: Option<View>,
     /// The key of a consistency model.
     pub consistency: Option<String>,
-    /// One key of the history.
+    /// The key of the history to show.
     pub key: Option<String>,
 }
 
-/// A view as addresses and snippets write it.
+/// Returns the name of `view` in URLs and embed snippets.
 pub fn view_key(view: View) -> &'static str {
     match view {
         View::Operations => "operations",
@@ -24,7 +24,7 @@ pub fn view_key(view: View) -> &'static str {
 }
 
 impl Query {
-    /// Reads a query, with or without its `?`. What it does not know is left out.
+    /// Parses a query string, with or without its `?`. Unknown parameters and views are ignored.
     pub fn read(query: &str) -> Self {
         let value = |name: &str| {
             let mut pairs = form_urlencoded::parse(query.trim_start_matches('?').as_bytes());
@@ -32,7 +32,7 @@ impl Query {
         };
         let view = value("view");
         Self {
-            view: [View::Operations, View::Messages].into_iter().find(|it| view.as_deref() == Some(view_key(*it))),
+            view: [View::Operations, View::Messages].into_iter().find(|candidate| view.as_deref() == Some(view_key(*candidate))),
             consistency: value("consistency"),
             key: value("key"),
         }
@@ -48,24 +48,24 @@ impl Query {
         form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish()
     }
 
-    /// The address of a subject on the page at `page`.
+    /// Returns the URL that opens the input `link` with these options in the laboratory at `page`.
     pub fn address(&self, page: &str, link: &str) -> String {
-        let part = |sign: char, text: &str| if text.is_empty() { String::new() } else { format!("{sign}{text}") };
+        let part = |prefix: char, text: &str| if text.is_empty() { String::new() } else { format!("{prefix}{text}") };
         format!("{page}{}{}", part('?', &self.pairs()), part('#', link))
     }
 
-    /// HTML that shows a subject in another page: a figure where its script runs, and a frame where it does not.
+    /// Returns HTML that embeds the input `link` in another page: as a figure if the embed script runs, and as an iframe otherwise.
     pub fn snippet(&self, page: &str, link: &str, title: &str, language: Language) -> String {
         let site = page.rsplit_once("lab/").map_or(page, |(site, _)| site);
-        let spoken = language.code();
+        let language_code = language.code();
         let pairs = self.pairs();
-        let frame = format!("{page}?embed&language={spoken}{}{pairs}#{link}", if pairs.is_empty() { "" } else { "&" });
+        let frame = format!("{page}?embed&language={language_code}{}{pairs}#{link}", if pairs.is_empty() { "" } else { "&" });
         let model = self.consistency.as_deref().map(|key| format!(" data-consistency=\"{}\"", escaped(key)));
         let view = view_key(self.view.unwrap_or(View::Operations));
         let model = model.unwrap_or_default();
         let [site, link, title, frame] = [site, link, title, &frame].map(escaped);
         format!(
-            "<div data-switchyard=\"{link}\" data-views=\"{view}\"{model} data-language=\"{spoken}\" data-autoplay=\"true\">\n\
+            "<div data-switchyard=\"{link}\" data-views=\"{view}\"{model} data-language=\"{language_code}\" data-autoplay=\"true\">\n\
              <details><summary>{title}</summary><iframe src=\"{frame}\" title=\"{title}\" width=\"100%\" height=\"640\" loading=\"lazy\"></iframe></details>\n\
              <script async src=\"{site}embed.js\"></script>\n</div>"
         )

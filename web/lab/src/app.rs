@@ -1,7 +1,6 @@
-//! The state of the page: what is requested, and what is shown.
+//! The root component of the laboratory, which tracks the requested and the displayed view.
 //!
-//! One request for a picture is on its way at a time. Changes in the meantime, as when a window is resized, become one
-//! further request. A source that is refused leaves the last picture in its place.
+//! At most one render request is in flight. Changes in the meantime, such as window resizes, are merged into one follow-up request. If a source is rejected, the last picture stays.
 
 mod location;
 mod files;
@@ -23,10 +22,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, File, MessageEvent};
 use yew::{Component, Context, Html, NodeRef};
 
-/// Where a source comes from.
+/// The origin of the laboratory's input.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Origin {
-    /// The address, which need not be written again.
+    /// The page's URL, so no new history entry is needed.
     Address,
     /// The list of built-ins.
     Chooser,
@@ -34,11 +33,11 @@ pub enum Origin {
     File { name: String, note: Option<String> },
     /// The editor, which shows its own errors.
     Editor,
-    /// A search. The searches stay with the subject that they were started on.
+    /// A search result. The search panels keep the input that they were started on.
     Search,
 }
 
-/// A source, and how it is looked at.
+/// An input with its display options.
 #[derive(Clone, PartialEq)]
 struct ViewSettings {
     source: Source,
@@ -47,25 +46,26 @@ struct ViewSettings {
     window: Option<(i64, i64)>,
 }
 
-/// What is on the screen.
+/// The currently displayed result.
 struct Displayed {
     view_settings: ViewSettings,
-    /// Without its drawing.
-    shown: RenderedSource,
+    /// The worker's result, with its drawing moved to `drawing`.
+    /*>>rendered*/ shown: RenderedSource,
     drawing: Option<Rc<Drawing>>,
 }
 
-/// What the searches are about.
+/// The input and the condition that the searches work on.
 struct SearchTarget {
     source: Source,
     about: SourceInfo,
     condition: String,
+    /// Whether the user typed the condition instead of choosing a suggested one.
     typed: bool,
-    /// Counts subjects: the searches of another one begin anew.
+    /// A counter that increases with each new input, which resets the search components.
     generation: usize,
 }
 
-/// What happens to the page.
+/// A message to the [`Lab`] component.
 pub enum Message {
     Open(Source, Origin),
     OpenFile(File),
@@ -83,23 +83,23 @@ pub enum Message {
     FromHost(MessageEvent),
 }
 
-/// The page.
+/// The root component of the laboratory's page.
 pub struct Lab {
     language: Language,
     embedded: bool,
     editing: bool,
     catalogue: Catalogue,
     requested: ViewSettings,
-    /// The request for a picture that is on its way.
+    /// The render request in flight.
     pending: Option<(ViewSettings, DrawOptions)>,
     displayed: Option<Displayed>,
     search_target: Option<SearchTarget>,
     error: Option<(Origin, String)>,
     connection: Option<Connection>,
-    /// The element whose width the picture has.
+    /// The element that determines the picture's width.
     picture_ref: NodeRef,
     width: u32,
-    /// What gets the focus after the next render.
+    /// The selector of the element to focus after the next render.
     focus: Option<&'static str>,
     _resizes: Option<ResizeWatcher>,
     _listeners: [EventListener; 4],
@@ -159,9 +159,9 @@ impl Component for Lab {
             }
             Message::Window(window) => self.request_view(cx, ViewSettings { window, ..self.requested.clone() }),
             Message::Condition((condition, typed)) => {
-                if let Some(searched) = &mut self.search_target {
-                    searched.condition = condition;
-                    searched.typed = typed;
+                if let Some(target) = &mut self.search_target {
+                    target.condition = condition;
+                    target.typed = typed;
                 }
             }
             Message::Resized => return self.on_resize(cx),
@@ -179,7 +179,7 @@ impl Component for Lab {
             Message::Replied(reply) => self.on_reply(cx, reply),
             Message::FromHost(event) => {
                 if self.embedded {
-                    host::answer(&event, self.displayed.as_ref().and_then(|seen| seen.shown.story.as_ref()));
+                    host::answer(&event, self.displayed.as_ref().and_then(|displayed| displayed.shown.story.as_ref()));
                 }
                 return false;
             }
@@ -192,10 +192,10 @@ impl Component for Lab {
     }
 
     fn rendered(&mut self, cx: &Context<Self>, first: bool) {
-        if first && let Some(sheet) = self.picture_ref.cast::<Element>() {
+        if first && let Some(container) = self.picture_ref.cast::<Element>() {
             let link = cx.link().clone();
-            self._resizes = ResizeWatcher::of(&sheet, move || link.send_message(Message::Resized));
-            // A browser reports no sizes in a frame that is hidden or out of sight.
+            self._resizes = ResizeWatcher::of(&container, move || link.send_message(Message::Resized));
+            // Measure once now, because browsers report no resizes in a hidden or off-screen iframe.
             cx.link().send_message(Message::Resized);
         }
         if let Some(selector) = self.focus.take() {
@@ -236,10 +236,11 @@ impl Lab {
     }
 
     fn on_resize(&mut self, cx: &Context<Self>) -> bool {
+const MIN_PICTURE_WIDTH: i32 = 240;
         if self.embedded {
             host::report_height();
         }
-        let width = self.picture_ref.cast::<Element>().map_or(0, |sheet| sheet.client_width()).max(240).unsigned_abs();
+        let width = self.picture_ref.cast::<Element>().map_or(0, |container| container.client_width()).max(MIN_PICTURE_WIDTH).unsigned_abs();
         let changed = std::mem::replace(&mut self.width, width) != width;
         if changed && (self.displayed.is_some() || self.error.is_none()) {
             self.send_request(cx);
@@ -251,7 +252,7 @@ impl Lab {
         let outcome = match reply {
             Reply::Ready(catalogue) => return self.catalogue = catalogue,
             Reply::Figure(svg) => return self.save(&svg.into(), "svg"),
-            Reply::Shown(shown) => Ok(*shown),
+            Reply::Shown(rendered) => Ok(*rendered),
             Reply::Refused(error) => Err(error),
             Reply::Lost(reason) => {
                 self.connection = None;
@@ -265,7 +266,7 @@ impl Lab {
         let redraw = outcome.is_ok() && options != self.draw_options(&self.requested);
         match outcome {
             _ if outdated => {}
-            Ok(shown) => self.show(view_settings, shown),
+            Ok(rendered) => self.show(view_settings, rendered),
             Err(error) => self.show_error(view_settings.origin, error),
         }
         if outdated || redraw {
@@ -273,32 +274,32 @@ impl Lab {
         }
     }
 
-    fn show(&mut self, view_settings: ViewSettings, mut shown: RenderedSource) {
-        let is_new = self.displayed.as_ref().is_none_or(|seen| seen.view_settings.source != view_settings.source);
+    fn show(&mut self, view_settings: ViewSettings, mut rendered: RenderedSource) {
+        let is_new = self.displayed.as_ref().is_none_or(|displayed| displayed.view_settings.source != view_settings.source);
         if is_new && view_settings.origin == Origin::Search {
             self.focus = Some("#headline");
-        } else if is_new && self.search_target.as_ref().is_none_or(|searched| searched.source != view_settings.source) {
-            let condition = shown.about.conditions.first().map(|it| it.en.clone()).unwrap_or_default();
-            let generation = self.search_target.as_ref().map_or(0, |searched| searched.generation + 1);
+        } else if is_new && self.search_target.as_ref().is_none_or(|target| target.source != view_settings.source) {
+            let condition = rendered.about.conditions.first().map(|condition| condition.en.clone()).unwrap_or_default();
+            let generation = self.search_target.as_ref().map_or(0, |target| target.generation + 1);
             self.search_target = Some(SearchTarget {
                 source: view_settings.source.clone(),
-                about: shown.about.clone(),
+                about: rendered.about.clone(),
                 condition,
                 typed: false,
                 generation,
             });
         }
         if self.embedded && self.displayed.is_none() {
-            host::report_ready(shown.story.as_ref());
+            host::report_ready(rendered.story.as_ref());
         }
-        let entry = is_new && view_settings.origin != Origin::Address;
-        let drawing = shown.drawing.take().map(Rc::new);
-        self.displayed = Some(Displayed { view_settings, shown, drawing });
+        let adds_history_entry = is_new && view_settings.origin != Origin::Address;
+        let drawing = rendered.drawing.take().map(Rc::new);
+        self.displayed = Some(Displayed { view_settings, shown: rendered, drawing });
         if let Some(document) = browser::document() {
             document.set_title(&format!("{} · Switchyard", self.title()));
         }
         if !self.embedded {
-            self.write_address(entry);
+            self.write_address(adds_history_entry);
         }
     }
 
@@ -309,7 +310,7 @@ impl Lab {
             _ => error,
         };
         match &self.displayed {
-            Some(seen) => self.requested = seen.view_settings.clone(),
+            Some(displayed) => self.requested = displayed.view_settings.clone(),
             None if self.embedded => host::report_failure(&error),
             None => {}
         }
@@ -319,7 +320,7 @@ impl Lab {
     fn title(&self) -> &str {
         match &self.displayed {
             Some(Displayed { view_settings: ViewSettings { origin: Origin::File { name, .. }, .. }, .. }) => name,
-            Some(seen) if !seen.shown.about.title.en.is_empty() => seen.shown.about.title.of(self.language),
+            Some(displayed) if !displayed.shown.about.title.en.is_empty() => displayed.shown.about.title.of(self.language),
             Some(_) if self.language == Language::Zh => "未命名",
             Some(_) => "Untitled",
             None => "",

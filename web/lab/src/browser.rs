@@ -8,19 +8,19 @@ use switchyard_diagram::Language;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, Element, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition, Window};
 
-/// The page's window.
+/// Returns the page's window.
 pub fn window() -> Window {
     web_sys::window().expect("the page runs in a window")
 }
 
-/// Scrolls an element into sight, and no farther.
+/// Scrolls just far enough to make `element` visible.
 pub fn scroll_into_view(element: &Element) {
     let options = ScrollIntoViewOptions::new();
     options.set_block(ScrollLogicalPosition::Nearest);
     element.scroll_into_view_with_scroll_into_view_options(&options);
 }
 
-/// Presses a button, which gets the focus.
+/// Focuses and clicks the button that matches `selector`.
 pub fn press(selector: &str) {
     focus_first(selector);
     if let Some(element) = element(selector) {
@@ -28,12 +28,12 @@ pub fn press(selector: &str) {
     }
 }
 
-/// An attribute of `<html>`, where `boot.js` leaves what was chosen.
+/// Returns an attribute of `<html>`, where `boot.js` records the user's preferences.
 fn preference(name: &str) -> Option<String> {
     root()?.get_attribute(name)
 }
 
-/// Sets an attribute of `<html>`, and keeps it under the key that all pages of the site read.
+/// Sets an attribute of `<html>`, and stores the value under `key` for all pages of the site.
 fn set_preference(attribute: &str, key: &str, value: &str) {
     if let Some(root) = root() {
         let _ = root.set_attribute(attribute, value);
@@ -41,12 +41,12 @@ fn set_preference(attribute: &str, key: &str, value: &str) {
     store(key, value);
 }
 
-/// Whether the page is a figure in another.
+/// Returns whether the page is embedded in another page as a figure.
 pub fn is_embedded() -> bool {
     preference("data-embed").is_some()
 }
 
-/// The language of the page.
+/// Returns the language of the page.
 pub fn language() -> Language {
     Language::of_tag(&preference("lang").unwrap_or_default())
 }
@@ -56,30 +56,30 @@ pub fn set_language(language: Language) {
     set_preference("lang", "lang", language.tag());
 }
 
-/// Whether the dark theme is seen.
+/// Returns whether the dark theme is active.
 pub fn is_dark() -> bool {
     preference("data-theme").map_or_else(switchyard_browser::is_dark, |theme| theme == "dark")
 }
 
-/// Changes to the other theme than is seen, for all pages of the site.
+/// Switches between the light and the dark theme, for all pages of the site.
 pub fn toggle_theme() {
     set_preference("data-theme", "theme", if is_dark() { "light" } else { "dark" });
 }
 
-/// The page's address without query and fragment.
+/// Returns the page's URL without its query and fragment.
 pub fn page_url() -> String {
     let address = window().location().href().unwrap_or_default();
     address.split(['?', '#']).next().unwrap_or_default().to_owned()
 }
 
-/// What stands after the address's `#`, without its escapes.
+/// Returns the percent-decoded URL fragment, without the `#`.
 pub fn fragment() -> JsString {
     let hash = window().location().hash().unwrap_or_default();
     let hash = hash.strip_prefix('#').unwrap_or(&hash);
     js_sys::decode_uri_component(hash).unwrap_or_else(|_| hash.into())
 }
 
-/// Lets the browser save a text as a file.
+/// Downloads `text` as a file called `name`.
 pub fn save(text: &JsString, name: &str) -> Result<(), JsValue> {
     download(&Blob::new_with_str_sequence(&Array::of1(text))?, name)
 }

@@ -6,31 +6,30 @@ use switchyard_browser::Worker;
 use wasm_bindgen::JsValue;
 use yew::Callback;
 
-/// A built-in's name, a link, or a file's text. It stays in the browser's memory: copying megabytes into the program and
-/// out again would block frames.
+/// A built-in example's name, a link, or a file's text. It remains a JavaScript string, because copying megabytes into and out of wasm memory would block rendering.
 pub type Source = JsString;
 
-/// A worker, which answers requests in their order; `None` where the browser refused to start one.
+/// A web worker that answers requests in order. Holds `None` if the browser refused to start it.
 pub struct Connection(Option<Worker>);
 
 impl Connection {
-    /// Starts a worker. Its failure to start is a [`Reply::Lost`] like any later one.
-    pub fn open(hear: Callback<Reply>) -> Self {
-        let heard = hear.clone();
-        let lost = hear.clone();
+    /// Starts a worker. A failure to start is reported as [`Reply::Lost`], like any later failure.
+    pub fn open(callback: Callback<Reply>) -> Self {
+        let on_reply = callback.clone();
+        let on_lost = callback.clone();
         let on_message = move |data: JsValue| {
             let reply = serde_json::from_str(&data.as_string().unwrap_or_default());
-            heard.emit(reply.unwrap_or_else(|error| Reply::Lost(error.to_string())));
+            on_reply.emit(reply.unwrap_or_else(|error| Reply::Lost(error.to_string())));
         };
-        let worker = Worker::start("laboratory", on_message, move |message| lost.emit(Reply::Lost(message)));
-        Self(worker.map_err(|why| wasm_bindgen_futures::spawn_local(async move { hear.emit(Reply::Lost(why)) })).ok())
+        let worker = Worker::start("laboratory", on_message, move |message| on_lost.emit(Reply::Lost(message)));
+        Self(worker.map_err(|reason| wasm_bindgen_futures::spawn_local(async move { callback.emit(Reply::Lost(reason)) })).ok())
     }
 
-    /// Asks about a source.
+    /// Sends `request` about `source` to the worker.
     pub fn send(&self, request: &Request, source: &Source) {
         let request = serde_json::to_string(request).expect("a request has no map");
         if let Some(worker) = &self.0 {
-            // Only what cannot be cloned is refused, and an array of strings can.
+            // Posting fails only for values that cannot be cloned, and an array of strings can.
             let _ = worker.post(Array::of2(&request.into(), source).into());
         }
     }

@@ -1,4 +1,4 @@
-//! Fields and signs that several parts of the page have.
+//! Form fields and icons shared by several parts of the page.
 
 use switchyard_diagram::Language;
 use switchyard_text::translate;
@@ -8,27 +8,27 @@ use yew::{
     use_node_ref,
 };
 
-/// A drop-down list.
+/// The properties of [`Select`].
 #[derive(PartialEq, Properties)]
 pub struct SelectProps {
-    /// Its id, which its label names.
+    /// The element's ID, which its label refers to.
     pub id: AttrValue,
-    /// The value of the chosen line.
+    /// The value of the selected option.
     pub value: String,
-    /// Another line was chosen.
+    /// Called with the value of a newly selected option.
     pub choose: Callback<String>,
-    /// The lines.
+    /// The `<option>` elements.
     pub children: Html,
 }
 
-/// A drop-down list that shows `value`: a browser ignores the attribute `selected` once a reader has chosen.
+/// A drop-down list that always shows `value`. It is set by an effect, because browsers ignore the `selected` attribute once the user has chosen.
 #[component]
 pub fn Select(props: &SelectProps) -> Html {
     let node = use_node_ref();
-    let shown = node.clone();
+    let select_ref = node.clone();
     let value = props.value.clone();
     use_effect(move || {
-        if let Some(select) = shown.cast::<HtmlSelectElement>() {
+        if let Some(select) = select_ref.cast::<HtmlSelectElement>() {
             select.set_value(&value);
         }
     });
@@ -36,16 +36,16 @@ pub fn Select(props: &SelectProps) -> Html {
     html! { <select ref={node} id={&props.id} data-testid={&props.id} {onchange}>{ props.children.clone() }</select> }
 }
 
-/// A field for a whole number from 1 to `max`. The browser checks it before its form is sent, and keeps what is typed.
+/// The properties of [`Number`], a field for an integer from 1 to `max`. The browser holds the typed value and validates it on submit.
 #[derive(PartialEq, Properties)]
 pub struct NumberProps {
-    /// Where [`number_value`] finds it.
+    /// The reference through which [`number_value`] reads the field.
     pub node: NodeRef,
-    /// Its name in tests.
+    /// The field's test ID.
     pub id: AttrValue,
-    /// Its label.
+    /// The field's label.
     pub label: String,
-    /// What an empty field stands for, as it is shown.
+    /// The displayed default, which applies while the field is empty.
     pub placeholder: String,
     /// The highest value.
     pub max: u64,
@@ -61,23 +61,23 @@ pub fn Number(props: &NumberProps) -> Html {
     }
 }
 
-/// What a [`Number`] holds; `None` while it is empty.
+/// Returns the value of a [`Number`] field, or `None` if it is empty or below 1.
 pub fn number_value(node: &NodeRef) -> Option<u64> {
     let value = node.cast::<HtmlInputElement>()?.value_as_number();
     (value >= 1.0).then_some(value as u64)
 }
 
-/// A count with commas between its thousands.
+/// Formats `number` with commas as thousands separators.
 pub fn format_count(number: u64) -> String {
     if number < 1000 { number.to_string() } else { format!("{},{:03}", format_count(number / 1000), number % 1000) }
 }
 
-/// A sign of one stroke, beside words or a label.
+/// Renders a decorative icon from one SVG path, to accompany a text or label.
 pub fn icon(path: &'static str) -> Html {
     html! { <svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d={path} /></svg> }
 }
 
-/// A button with an icon for its label. Without `onclick` it is `aria-disabled`: a `disabled` one would lose the focus.
+/// Renders an icon button. If `onclick` is `None` it is marked `aria-disabled`, because a `disabled` button would lose the focus.
 pub fn icon_button(id: &'static str, label: String, path: &'static str, onclick: Option<Callback<MouseEvent>>) -> Html {
     let disabled = onclick.is_none().to_string();
     html! {
@@ -85,7 +85,7 @@ pub fn icon_button(id: &'static str, label: String, path: &'static str, onclick:
     }
 }
 
-/// A tick, a cross or a question mark.
+/// Renders a tick, a cross, or a question mark for an unknown verdict.
 pub fn verdict_sign(holds: Option<bool>) -> Html {
     let (class, path) = match holds {
         Some(true) => ("sign good", "M4.5 8.4l2.4 2.4 4.6-5.2"),
@@ -95,12 +95,12 @@ pub fn verdict_sign(holds: Option<bool>) -> Html {
     html! { <span {class}>{ icon(path) }</span> }
 }
 
-/// What went wrong.
-pub fn error_alert(id: &'static str, words: &str) -> Html {
-    html! { <p class="problem" role="alert" data-testid={id}>{ words }</p> }
+/// Renders an error message as an alert.
+pub fn error_alert(id: &'static str, message: &str) -> Html {
+    html! { <p class="problem" role="alert" data-testid={id}>{ message }</p> }
 }
 
-/// The sentence for a worker that did not load or has crashed.
+/// Returns the message for a worker that failed to load or has crashed.
 pub fn worker_lost_message(language: Language, reason: &str) -> String {
     translate!(
         language,
@@ -114,7 +114,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn thousands_are_set_apart() {
+    fn format_count_separates_thousands() {
         assert_eq!([0, 999, 1000, 296_448, 1_000_005].map(format_count), ["0", "999", "1,000", "296,448", "1,000,005"]);
     }
 }

@@ -1,4 +1,4 @@
-//! The editor of the subject's text.
+//! The text editor for the laboratory's input.
 
 use crate::controls::error_alert;
 use switchyard_diagram::Language;
@@ -9,20 +9,20 @@ use yew::{
     use_state_eq,
 };
 
-/// What is edited.
+/// The properties of [`Editor`].
 #[derive(PartialEq, Properties)]
 pub struct Props {
-    /// The text that is shown; a draft begins anew when it changes.
+    /// The text of the displayed input. The draft is reset when it changes.
     pub text: String,
-    /// Why the draft that was run last is refused.
+    /// The error from the most recently run draft.
     pub error: Option<String>,
-    /// Of the labels.
+    /// The language of the labels.
     pub language: Language,
-    /// The draft is to be run.
+    /// Called with the draft when the user runs it.
     pub run: Callback<String>,
 }
 
-/// The text with the numbers of its lines. An error marks its line and puts the caret there.
+/// A text editor with line numbers. An error highlights its line and moves the caret there.
 #[component]
 pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
     let node = use_node_ref();
@@ -30,15 +30,15 @@ pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
     let reset = draft.setter();
     use_effect_with(text.clone(), move |text| reset.set(text.clone()));
     let lines = draft.split('\n').count();
-    let wrong = error.as_deref().and_then(line_of).filter(|line| (1..=lines).contains(line));
+    let error_line = error.as_deref().and_then(line_of).filter(|line| (1..=lines).contains(line));
     let field = node.clone();
-    // A field that is filled by a script has its caret at the end.
-    use_effect_with((), move |()| drop(field.cast::<HtmlTextAreaElement>().map(|it| it.set_selection_range(0, 0))));
+    // Move the caret to the start, because setting a field's value puts it at the end.
+    use_effect_with((), move |()| drop(field.cast::<HtmlTextAreaElement>().map(|area| area.set_selection_range(0, 0))));
     let field = node.clone();
-    use_effect_with((wrong, error.clone()), move |(wrong, _)| {
-        if let (Some(line), Some(field)) = (wrong, field.cast::<HtmlTextAreaElement>()) {
-            let before = field.value().split_inclusive('\n').take(line - 1).flat_map(str::encode_utf16).count() as u32;
-            let _ = field.set_selection_range(before, before).and_then(|()| field.focus());
+    use_effect_with((error_line, error.clone()), move |(error_line, _)| {
+        if let (Some(line), Some(field)) = (error_line, field.cast::<HtmlTextAreaElement>()) {
+            let caret = field.value().split_inclusive('\n').take(line - 1).flat_map(str::encode_utf16).count() as u32;
+            let _ = field.set_selection_range(caret, caret).and_then(|()| field.focus());
         }
     });
     let write = draft.setter();
@@ -54,7 +54,7 @@ pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
         }
     };
     let numbers = |from: usize, to: usize| (from..=to).map(|line| format!("{line}\n")).collect::<String>();
-    let marked = wrong.unwrap_or(lines + 1);
+    let marked = error_line.unwrap_or(lines + 1);
     html! {
         <section class="card editing" aria-labelledby="editor-title">
             <h2 id="editor-title">{ translate!(language, "Text", "文本") }</h2>
@@ -66,7 +66,7 @@ pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
             <div class="editor">
                 <pre aria-hidden="true">
                     { numbers(1, marked - 1) }
-                    if let Some(line) = wrong { <mark data-testid="wrong-line">{ numbers(line, line) }</mark> }
+                    if let Some(line) = error_line { <mark data-testid="wrong-line">{ numbers(line, line) }</mark> }
                     { numbers(marked + 1, lines) }
                 </pre>
                 <textarea ref={node} id="editor" data-testid="editor" aria-labelledby="editor-title" aria-invalid={error.is_some().to_string()}
@@ -82,9 +82,9 @@ pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
     }
 }
 
-/// The line that an error names.
+/// Extracts the line number from an error message.
 fn line_of(error: &str) -> Option<usize> {
-    error.split("line ").skip(1).find_map(|rest| rest.split(|sign: char| !sign.is_ascii_digit()).next()?.parse().ok())
+    error.split("line ").skip(1).find_map(|rest| rest.split(|ch: char| !ch.is_ascii_digit()).next()?.parse().ok())
 }
 
 #[cfg(test)]

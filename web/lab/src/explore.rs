@@ -7,31 +7,31 @@ use switchyard_diagram::Language;
 use switchyard_text::translate;
 use yew::{Callback, Component, Context, Html, NodeRef, Properties, SubmitEvent, html};
 
-/// How many states are visited unless the reader says otherwise, and at most: a worker has 4 GB or less.
+/// The default number of states to visit. `STATES_MAX` caps the user's choice, because a worker has at most 4 GB.
 const STATES_DEFAULT: u64 = 1_000_000;
 const STATES_MAX: u64 = 20_000_000;
 const DEPTH_MAX: u64 = 10_000;
 
-/// What is explored.
+/// The properties of [`Explore`].
 #[derive(PartialEq, Properties)]
 pub struct Props {
     /// The scenario.
     pub source: Source,
-    /// Of the labels.
+    /// The language of the labels.
     pub language: Language,
-    /// A path is to be shown.
+    /// Called with the text of an example or counterexample to display.
     pub show: Callback<String>,
 }
 
-/// What happens to an exploration.
+/// A message to the [`Explore`] component.
 pub enum Message {
-    /// The button: it starts an exploration, or cancels the one that runs.
+    /// The button was pressed, which starts an exploration or cancels the running one.
     Pressed,
     /// The worker's reply.
     Replied(Reply),
 }
 
-/// The form, and the exploration that it started last.
+/// The model checker's form, with the state of its latest exploration.
 #[derive(Default)]
 pub struct Explore {
     depth: NodeRef,
@@ -62,10 +62,10 @@ impl Component for Explore {
 
     fn update(&mut self, cx: &Context<Self>, message: Message) -> bool {
         self.state = match (std::mem::take(&mut self.state), message) {
-            (State::Running { exploration: seen, .. }, Message::Pressed) => State::Cancelled(seen.states),
+            (State::Running { exploration: so_far, .. }, Message::Pressed) => State::Cancelled(so_far.states),
             (_, Message::Pressed) => self.start(cx),
-            (State::Running { _connection, .. }, Message::Replied(Reply::Exploring(seen))) => {
-                State::Running { _connection, exploration: seen }
+            (State::Running { _connection, .. }, Message::Replied(Reply::Exploring(so_far))) => {
+                State::Running { _connection, exploration: so_far }
             }
             (_, Message::Replied(Reply::Explored(exploration))) => State::Finished(exploration),
             (_, Message::Replied(Reply::Refused(error))) => State::Failed(error),
@@ -107,7 +107,7 @@ impl Component for Explore {
                         { if running { translate!(language, "Cancel", "取消") } else { translate!(language, "Explore", "遍历") } }
                     </button>
                 </form>
-                if let State::Running { exploration: seen, .. } = &self.state { { progress(seen, language) } }
+                if let State::Running { exploration: so_far, .. } = &self.state { { progress(so_far, language) } }
                 <div role="status" data-testid="explore-result">{ result }</div>
                 if let State::Failed(error) = &self.state { { error_alert("explore-error", error) } }
             </section>
@@ -125,9 +125,9 @@ impl Explore {
     }
 }
 
-fn progress(seen: &Exploration, language: Language) -> Html {
-    let states = format_count(seen.states);
-    let depth = seen.depth;
+fn progress(so_far: &Exploration, language: Language) -> Html {
+    let states = format_count(so_far.states);
+    let depth = so_far.depth;
     html! {
         <label class="progress" data-testid="explore-progress">
             <progress />{ translate!(language, "{states} states, depth {depth}", "{states} 个状态，深度 {depth}") }
@@ -137,7 +137,7 @@ fn progress(seen: &Exploration, language: Language) -> Html {
 
 fn exploration_result(props: &Props, exploration: &Exploration) -> Html {
     let language = props.language;
-    let refuted = exploration.properties.iter().any(|it| it.holds == Some(false) && it.text.is_some());
+    let refuted = exploration.properties.iter().any(|outcome| outcome.holds == Some(false) && outcome.text.is_some());
     let title = match (refuted, exploration.complete) {
         (true, _) => translate!(language, "There is a counterexample", "存在反例"),
         (false, true) => translate!(language, "Every state was visited", "已访问全部状态"),
@@ -169,7 +169,7 @@ fn property(props: &Props, outcome: &Outcome) -> Html {
         Some(false) => translate!(language, "{expected}: no", "{expected}：否"),
         None => translate!(language, "{expected}: not decided", "{expected}：未能判定"),
     };
-    let (id, path) = match outcome.holds {
+    let (id, label) = match outcome.holds {
         Some(false) => {
             ("counterexample", translate!(language, "Show the {steps}-step counterexample", "显示反例（{steps} 步）"))
         }
@@ -181,7 +181,7 @@ fn property(props: &Props, outcome: &Outcome) -> Html {
             <div>
                 { outcome.name.of(language) }<small>{ verdict }</small>
                 if let Some(text) = outcome.text.clone() {
-                    <button data-testid={id} onclick={props.show.reform(move |_| text.clone())}>{ path }</button>
+                    <button data-testid={id} onclick={props.show.reform(move |_| text.clone())}>{ label }</button>
                 }
             </div>
         </li>

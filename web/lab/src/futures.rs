@@ -1,4 +1,4 @@
-//! Sampled futures: the probability of a condition, when the run is continued from earlier moments with other seeds.
+//! Sampled futures: estimates the probability of a condition by continuing the run from earlier times with other seeds.
 
 use crate::connection::{Connection, Source};
 use crate::controls::{error_alert, worker_lost_message};
@@ -9,31 +9,31 @@ use switchyard_diagram::Drawing;
 use switchyard_text::translate;
 use yew::{Component, Context, Html, Properties, html};
 
-/// Which run, and what about it.
+/// The properties of [`Futures`].
 #[derive(PartialEq, Properties)]
 pub struct Props {
     /// The run.
     pub source: Source,
     /// The condition, in English.
     pub condition: String,
-    /// The same in the reader's language, where that is known.
+    /// The condition in the user's language, if a translation exists.
     pub condition_label: String,
-    /// How the curve is drawn.
+    /// The options for drawing the curve.
     pub options: DrawOptions,
 }
 
-/// What happens to the curve.
+/// A message to the [`Futures`] component.
 pub enum Message {
-    /// The button: it starts the sampling, or cancels it.
+    /// The button was pressed, which starts or cancels the sampling.
     Pressed,
     /// The worker's reply.
     Replied(Reply),
 }
 
-/// The button, and the curve.
+/// The panel with the sampling button and the probability curve.
 #[derive(Default)]
 pub struct Futures {
-    /// It keeps the samples, and draws them again for another width or language.
+    /// The worker, which caches the samples and redraws them for another width or language.
     connection: Option<Connection>,
     curve: Option<Result<Rc<Drawing>, String>>,
 }
@@ -84,7 +84,7 @@ impl Component for Futures {
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let language = cx.props().options.language;
-        let worded = &cx.props().condition_label;
+        let condition_label = &cx.props().condition_label;
         let title = translate!(language, "Since when was it bound to happen?", "从何时起已无法避免？");
         let button = match (&self.connection, &self.curve) {
             (None, _) => translate!(language, "Sample futures", "模拟其他可能"),
@@ -98,8 +98,8 @@ impl Component for Futures {
                         <h2 id="futures-title">{ &title }</h2>
                         <p class="soft">{ translate!(
                             language,
-                            "The run is continued from earlier moments with other seeds, and the curve counts how often this comes true: {worded}.",
-                            "从较早的各个时刻起，换一组随机数继续运行。曲线表示其中有多少次出现“{worded}”。"
+                            "The run is continued from earlier moments with other seeds, and the curve counts how often this comes true: {condition_label}.",
+                            "从较早的各个时刻起，换一组随机数继续运行。曲线表示其中有多少次出现“{condition_label}”。"
                         ) }</p>
                     </div>
                     <button data-testid="futures" onclick={cx.link().callback(|_| Message::Pressed)}>{ button }</button>

@@ -12,40 +12,40 @@ use switchyard_text::translate;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Component, Context, Html, InputEvent, NodeRef, Properties, SubmitEvent, TargetCast, html};
 
-/// How many seeds are tried unless the reader says otherwise, and at most.
+/// The number of seeds to try if the user enters none.
 const SEEDS_DEFAULT: u64 = 100_000;
 const SEEDS_MAX: u64 = 1_000_000_000;
-/// Each thread has a copy of the core in memory.
+/// The maximum number of threads, limited because each holds a copy of the engine in memory.
 const THREADS_MAX: usize = 8;
 
-/// What is hunted.
+/// The properties of [`Hunt`].
 #[derive(PartialEq, Properties)]
 pub struct Props {
     /// The scenario.
     pub source: Source,
-    /// The conditions that it suggests.
+    /// The conditions that the scenario suggests.
     pub conditions: Vec<Text>,
-    /// The chosen one, in English.
+    /// The selected condition, in English.
     pub condition: String,
-    /// Whether it is typed, and not one of the suggestions.
+    /// Whether the user typed the condition instead of choosing a suggested one.
     pub typed: bool,
-    /// Of the labels.
+    /// The language of the labels.
     pub language: Language,
-    /// Another condition was chosen, or typed (true).
+    /// Called with a new condition and whether it was typed.
     pub choose: Callback<(String, bool)>,
-    /// A counterexample is to be shown.
+    /// Called with the text of a counterexample to display.
     pub show: Callback<String>,
 }
 
-/// What happens to a hunt.
+/// A message to the [`Hunt`] component.
 pub enum Message {
-    /// The button: it starts a hunt, or cancels the one that runs.
+    /// The button was pressed, which starts a search or cancels the running one.
     Pressed,
     /// A thread's reply.
     Replied(usize, Reply),
 }
 
-/// The form, and the hunt that it started last.
+/// The seed search's form, with the state of its latest search.
 #[derive(Default)]
 pub struct Hunt {
     seeds: NodeRef,
@@ -61,7 +61,7 @@ enum State {
         connections: Vec<Connection>,
         ranges: SeedRanges,
         condition: String,
-        began: f64,
+        /*>>started_ms*/ began: f64,
     },
     Finished {
         ranges: SeedRanges,
@@ -74,7 +74,7 @@ fn cores() -> usize {
     switchyard_browser::cores().min(THREADS_MAX)
 }
 
-/// One core is left to the page.
+/// Returns the default number of threads, which leaves one core for the page.
 fn default_threads() -> usize {
     (cores() - 1).max(1)
 }
@@ -164,10 +164,10 @@ impl Hunt {
         }
     }
 
-    /// Ends the threads.
+    /// Terminates the threads and records the elapsed time.
     fn end(&mut self) {
-        if let State::Running { ranges, began, .. } = std::mem::take(&mut self.state) {
-            self.state = State::Finished { ranges, seconds: (Date::now() - began) / 1000.0 };
+        if let State::Running { ranges, began: started_ms, .. } = std::mem::take(&mut self.state) {
+            self.state = State::Finished { ranges, seconds: (Date::now() - started_ms) / 1000.0 };
         }
     }
 
@@ -175,7 +175,7 @@ impl Hunt {
         let State::Finished { ranges, seconds } = &self.state else { return Html::default() };
         let language = props.language;
         let tried = format_count(ranges.tried());
-        let words = match (ranges.is_over(), ranges.best()) {
+        let message = match (ranges.is_over(), ranges.best()) {
             (true, Some(counterexample)) => return counterexample_result(props, counterexample, *seconds),
             (true, None) => translate!(
                 language,
@@ -184,14 +184,14 @@ impl Hunt {
             ),
             (false, _) => translate!(language, "Cancelled. Seeds tried: {tried}.", "已取消。已尝试 {tried} 个种子。"),
         };
-        html! { <p class="result">{ words }</p> }
+        html! { <p class="result">{ message }</p> }
     }
 }
 
-/// The suggested conditions, and a field for any other.
+/// Renders the suggested conditions and a field for a custom one.
 fn conditions(props: &Props, running: bool) -> Html {
     let language = props.language;
-    let line = |it: &Text| html! { <option value={it.en.clone()}>{ it.of(language) }</option> };
+    let render_option = |suggestion: &Text| html! { <option value={suggestion.en.clone()}>{ suggestion.of(language) }</option> };
     let choose = props.choose.reform(|condition: String| (condition.clone(), condition.is_empty()));
     let oninput =
         props.choose.reform(|event: InputEvent| (event.target_unchecked_into::<HtmlInputElement>().value(), true));
@@ -199,12 +199,12 @@ fn conditions(props: &Props, running: bool) -> Html {
         <fieldset class="conditions" disabled={running}>
             <label for="conditions">{ translate!(language, "Until", "条件") }</label>
             <Select id="conditions" value={if props.typed { String::new() } else { props.condition.clone() }} {choose}>
-                { for props.conditions.iter().map(line) }
+                { for props.conditions.iter().map(render_option) }
                 <option value="">{ translate!(language, "a sentence of your own …", "自己用英文写一个……") }</option>
             </Select>
             if props.typed {
                 <input type="text" data-testid="condition" aria-label={translate!(language, "Your condition", "你的条件")} maxlength="500" required=true
-                    placeholder={props.conditions.last().map(|it| it.en.clone())} autocapitalize="off" spellcheck="false" {oninput} />
+                    placeholder={props.conditions.last().map(|suggestion| suggestion.en.clone())} autocapitalize="off" spellcheck="false" {oninput} />
             }
         </fieldset>
     }
@@ -212,11 +212,11 @@ fn conditions(props: &Props, running: bool) -> Html {
 
 fn progress(ranges: &SeedRanges, language: Language) -> Html {
     let tried = format_count(ranges.tried());
-    let all = format_count(ranges.end());
+    let total = format_count(ranges.end());
     html! {
         <label class="progress" data-testid="hunt-progress">
             <progress max={ranges.end().to_string()} value={ranges.tried().to_string()} />
-            { translate!(language, "{tried} of {all} seeds", "已尝试 {tried} 个种子，共 {all} 个") }
+            { translate!(language, "{tried} of {total} seeds", "已尝试 {tried} 个种子，共 {total} 个") }
         </label>
     }
 }

@@ -1,6 +1,6 @@
 //! The laboratory's page, `lab/` on the site.
 //!
-//! The page runs, judges and draws nothing. Workers do (`worker/`), so this program is small and a search blocks no frame.
+//! Simulating, checking and drawing all happen in web workers (`web/engine`), so this program is small and searches never block rendering.
 //!
 //! | module | job |
 //! | --- | --- |
@@ -29,7 +29,7 @@ mod host;
 mod controls;
 mod browser;
 
-/// Puts the page in the place of the frame that was painted before the program came.
+/// Starts the application, replacing the static placeholder that was shown while it loaded.
 pub fn start() {
     if let Some(root) = browser::element("#lab") {
         yew::Renderer::<app::Lab>::with_root(root).render();

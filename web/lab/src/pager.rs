@@ -8,7 +8,7 @@ use yew::{Callback, Event, Html, TargetCast, html};
 
 type Window = (i64, i64);
 
-/// The pages, and the window that is shown. After a zoom, or around a violation, that is not one of the pages.
+/// The pages and the displayed time window. After a zoom, or around a violation, the window is not one of the pages.
 #[derive(Clone, Copy)]
 pub struct Pager<'p> {
     /// Invariant: there are at least 2, and each begins where the one before ends.
@@ -17,14 +17,13 @@ pub struct Pager<'p> {
 }
 
 impl<'p> Pager<'p> {
-    /// `None` where there is nothing to page through. A `requested` page counts even while it is not drawn yet, so that no
-    /// key press is lost, and where it is drawn narrower because it holds too much.
+    /// Creates a pager, or returns `None` if there are fewer than two pages. A `requested` page counts as current even before it is drawn, so that no key press is lost, and even if it is drawn narrower because it holds too much.
     pub fn new(pages: &'p [Window], requested: Option<Window>, drawn: Window) -> Option<Self> {
         let window = requested.filter(|window| pages.contains(window)).unwrap_or(drawn);
         (pages.len() > 1).then_some(Self { pages, window })
     }
 
-    /// The nearest page that has something before the window, so that paging skips nothing.
+    /// Returns the last page that starts before the window, so that paging skips nothing.
     fn previous(self) -> Option<Window> {
         self.pages.iter().rev().find(|page| page.0 < self.window.0).copied()
     }
@@ -33,7 +32,7 @@ impl<'p> Pager<'p> {
         self.pages.iter().find(|page| page.1 > self.window.1).copied()
     }
 
-    /// The numbers, from 1, of the first and the last page that the window overlaps.
+    /// Returns the 1-based numbers of the first and the last page that the window overlaps.
     fn numbers(self) -> (usize, usize) {
         let first = self.pages.partition_point(|page| page.0 <= self.window.0).max(1);
         (first, self.pages.partition_point(|page| page.0 < self.window.1).max(first))
@@ -43,32 +42,32 @@ impl<'p> Pager<'p> {
         self.pages[self.numbers().0 - 1] == self.window
     }
 
-    /// The position, for a screen reader.
+    /// Describes the current position for a screen reader.
     fn describe(self, language: Language) -> String {
         let (first, last) = self.numbers();
-        let all = format_count(self.pages.len() as u64);
+        let total = format_count(self.pages.len() as u64);
         if self.is_on_a_page() {
-            translate!(language, "Page {first} of {all}", "第 {first} 页，共 {all} 页")
+            translate!(language, "Page {first} of {total}", "第 {first} 页，共 {total} 页")
         } else if first == last {
-            translate!(language, "Part of page {first} of {all}", "第 {first} 页的一部分，共 {all} 页")
+            translate!(language, "Part of page {first} of {total}", "第 {first} 页的一部分，共 {total} 页")
         } else {
-            translate!(language, "Pages {first} to {last} of {all}", "第 {first} 至 {last} 页，共 {all} 页")
+            translate!(language, "Pages {first} to {last} of {total}", "第 {first} 至 {last} 页，共 {total} 页")
         }
     }
 
-    /// A field for the page number, and the two buttons. They come last, one Shift+Tab from the picture.
+    /// Renders the page number field and the two buttons. The buttons come last, one Shift+Tab from the picture.
     pub fn view(self, language: Language, show: &Callback<Window>) -> Html {
         let (first, last) = self.numbers();
-        let all = format_count(self.pages.len() as u64);
+        let total = format_count(self.pages.len() as u64);
         let value = if self.is_on_a_page() { first.to_string() } else { String::new() };
         let placeholder = if first == last { first.to_string() } else { format!("{first}–{last}") };
         let pages = self.pages.to_vec();
-        let go = show.clone();
+        let show_page = show.clone();
         let onchange = move |event: Event| {
             if let Some(page) =
                 nearest_page(&pages, event.target_unchecked_into::<HtmlInputElement>().value_as_number())
             {
-                go.emit(page);
+                show_page.emit(page);
             }
         };
         let button = |id, label, path, page: Option<Window>| {
@@ -79,7 +78,7 @@ impl<'p> Pager<'p> {
                 <label>
                     { translate!(language, "Page ", "第 ") }
                     <input type="number" min="1" max={self.pages.len().to_string()} data-testid="page" {value} {placeholder} {onchange} />
-                    { translate!(language, " of {all}", " 页，共 {all} 页") }
+                    { translate!(language, " of {total}", " 页，共 {total} 页") }
                 </label>
                 <div class="moves">
                     { button("previous-page", translate!(language, "Previous page", "上一页"), "M10 3 5 8l5 5", self.previous()) }
@@ -91,7 +90,7 @@ impl<'p> Pager<'p> {
     }
 }
 
-/// The page nearest to a typed number; `None` for an empty field.
+/// Returns the page nearest to a typed number, or `None` for an empty field.
 fn nearest_page(pages: &[Window], number: f64) -> Option<Window> {
     (!number.is_nan()).then(|| pages[(number as usize).clamp(1, pages.len()) - 1])
 }

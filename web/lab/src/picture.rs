@@ -1,4 +1,4 @@
-//! A drawing with its stops. Keys, pointer, touch and a list all lead to the same sentences.
+//! An interactive drawing. Its stops are selectable items, each with a description that is reachable by keyboard, mouse, touch or a list.
 
 use crate::browser;
 use std::rc::Rc;
@@ -10,52 +10,52 @@ use yew::{
     use_effect_with, use_node_ref, use_state_eq,
 };
 
-/// What is drawn.
+/// The properties of [`Picture`].
 #[derive(PartialEq, Properties)]
 pub struct Props {
-    /// Its name in tests, and the beginning of its parts' names.
+    /// The picture's test ID, which is also the prefix of its parts' IDs.
     pub id: AttrValue,
-    /// What it shows, in a sentence.
+    /// A one-sentence accessible label.
     pub label: String,
-    /// Its SVG is the worker's, in which all words of a file are escaped.
+    /// The drawing. Its SVG comes from the worker, which escapes all text taken from a file.
     pub drawing: Rc<Drawing>,
-    /// Of the hints.
+    /// The language of the hints.
     pub language: Language,
-    /// What stands between the picture and its legend.
+    /// The content between the picture and its legend.
     #[prop_or_default]
     pub children: Html,
 }
 
-/// The picture, the sentence of the stop that is pointed at, the legend, and all sentences as a list.
+/// Renders the picture, the selected stop's description, the legend, and a list of all descriptions.
 #[component]
 pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html {
     let node = use_node_ref();
-    let place = use_state_eq(|| None::<usize>);
-    let listed = use_state_eq(|| false);
-    let reset = place.setter();
+    let selected = use_state_eq(|| None::<usize>);
+    let is_list_open = use_state_eq(|| false);
+    let reset = selected.setter();
     use_effect_with(drawing.stops.clone(), move |_| reset.set(None));
-    let stop = place.and_then(|place| drawing.stops.get(place));
-    let marked = node.clone();
+    let stop = selected.and_then(|index| drawing.stops.get(index));
+    let picture_ref = node.clone();
     use_effect_with((stop.map(|stop| stop.id), Rc::clone(drawing)), move |(id, _)| {
-        let classes = id.and_then(|id| element_of(&marked, id)).map(|element| element.class_list());
+        let classes = id.and_then(|id| element_of(&picture_ref, id)).map(|element| element.class_list());
         let _ = classes.as_ref().map(|classes| classes.add_1("at"));
         move || drop(classes.map(|classes| classes.remove_1("at")))
     });
-    let point = {
-        let place = place.setter();
+    let select_target = {
+        let selected = selected.setter();
         let drawing = Rc::clone(drawing);
         move |event: &Event| {
-            place.set(target_stop(event).and_then(|id| drawing.stops.iter().position(|it| it.id == id)))
+            selected.set(target_stop(event).and_then(|id| drawing.stops.iter().position(|stop| stop.id == id)))
         }
     };
     let onclick = {
-        let point = point.clone();
-        move |event: MouseEvent| point(&event)
+        let select_target = select_target.clone();
+        move |event: MouseEvent| select_target(&event)
     };
-    // Not `pointerover`: that comes also when the keys scroll the picture under a pointer at rest.
-    let onpointermove = move |event: PointerEvent| point(&event);
-    let leave = place.setter();
-    // A finger leaves as soon as it has tapped.
+    // Avoid `pointerover`, which also fires when the keys scroll the picture under a stationary pointer.
+    let onpointermove = move |event: PointerEvent| select_target(&event);
+    let leave = selected.setter();
+    // Only a mouse clears the selection, because a touch fires `pointerleave` right after the tap.
     let onpointerleave = move |event: PointerEvent| {
         if event.pointer_type() == "mouse" {
             leave.set(None);
@@ -63,20 +63,20 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
     };
     let onkeydown = {
         let node = node.clone();
-        let place = place.clone();
+        let selected = selected.clone();
         let drawing = Rc::clone(drawing);
         move |event: KeyboardEvent| {
-            let plain = !(event.alt_key() || event.ctrl_key() || event.meta_key());
+            let has_no_modifier = !(event.alt_key() || event.ctrl_key() || event.meta_key());
             if event.key() == "Escape" {
-                place.set(None);
-            } else if let Some(next) = stop_after_key(&drawing.stops, *place, &event.key()).filter(|_| plain) {
+                selected.set(None);
+            } else if let Some(next) = stop_after_key(&drawing.stops, *selected, &event.key()).filter(|_| has_no_modifier) {
                 event.prevent_default();
-                place.set(Some(next));
+                selected.set(Some(next));
                 element_of(&node, drawing.stops[next].id).inspect(browser::scroll_into_view);
             }
         }
     };
-    let list = listed.setter();
+    let list = is_list_open.setter();
     let ontoggle = move |event: Event| list.set(event.target_unchecked_into::<Element>().has_attribute("open"));
     let hint = translate!(
         language,
@@ -100,7 +100,7 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
             if !drawing.stops.is_empty() {
                 <details class="transcript" {ontoggle}>
                     <summary data-testid={format!("{id}-words")}>{ translate!(language, "The picture in words", "图的文字版") }</summary>
-                    if *listed {
+                    if *is_list_open {
                         <ol tabindex="0" data-testid={format!("{id}-list")}>
                             { for drawing.stops.iter().map(|stop| html! { <li>{ &stop.sentence }</li> }) }
                         </ol>
@@ -111,32 +111,32 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
     }
 }
 
-/// What is drawn for a stop.
+/// Returns the SVG element of the stop `id`.
 fn element_of(picture: &NodeRef, id: usize) -> Option<Element> {
     picture.cast::<Element>()?.query_selector(&format!("[data-stop='{id}']")).ok()?
 }
 
-/// The id of the stop in which an event began.
+/// Returns the ID of the stop that contains the event's target.
 fn target_stop(event: &Event) -> Option<usize> {
     event.target_dyn_into::<Element>()?.closest("[data-stop]").ok()??.get_attribute("data-stop")?.parse().ok()
 }
 
-/// Where a key leads: left and right through the story, up and down to the nearest stop of the next row that has one.
+/// Returns the index of the stop that `key` selects. Left and right follow the stops' order; up and down go to the nearest stop in the next row that has one.
 fn stop_after_key(stops: &[Stop], from: Option<usize>, key: &str) -> Option<usize> {
     let last = stops.len().checked_sub(1)?;
-    let across = |from: usize, beyond: fn(&usize, &usize) -> bool| {
-        let here = &stops[from];
-        let others = stops.iter().enumerate().filter(|(_, stop)| beyond(&stop.row, &here.row));
-        let nearest = others.min_by_key(|(_, stop)| (stop.row.abs_diff(here.row), stop.at.abs_diff(here.at)));
-        nearest.map_or(from, |(place, _)| place)
+    let nearest_in_next_row = |from: usize, is_in_direction: fn(&usize, &usize) -> bool| {
+        let current = &stops[from];
+        let others = stops.iter().enumerate().filter(|(_, stop)| is_in_direction(&stop.row, &current.row));
+        let nearest = others.min_by_key(|(_, stop)| (stop.row.abs_diff(current.row), stop.at.abs_diff(current.at)));
+        nearest.map_or(from, |(index, _)| index)
     };
     Some(match (key, from.filter(|from| *from <= last)) {
         ("Home", _) | ("ArrowRight" | "ArrowDown", None) => 0,
         ("End", _) | ("ArrowLeft" | "ArrowUp", None) => last,
         ("ArrowRight", Some(from)) => last.min(from + 1),
         ("ArrowLeft", Some(from)) => from.saturating_sub(1),
-        ("ArrowDown", Some(from)) => across(from, usize::gt),
-        ("ArrowUp", Some(from)) => across(from, usize::lt),
+        ("ArrowDown", Some(from)) => nearest_in_next_row(from, usize::gt),
+        ("ArrowUp", Some(from)) => nearest_in_next_row(from, usize::lt),
         _ => return None,
     })
 }
@@ -146,7 +146,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn keys_walk_the_story_and_cross_the_rows() {
+    fn arrow_keys_follow_the_stop_order_and_cross_rows() {
         let stops =
             [(0, 0), (2, 5), (2, 40), (0, 45)].map(|(row, at)| Stop { id: 0, row, at, sentence: String::new() });
         let cases = [

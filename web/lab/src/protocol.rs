@@ -1,88 +1,87 @@
 //! The protocol between the page and its web workers.
 //!
-//! A message to a worker is an array: a [`Request`] as JSON, and the source that it is about (a built-in's name, a link or a
-//! file's text). Each request is complete, so a worker can be ended and replaced at any moment. A reply is JSON.
+//! A message to a worker is an array of a [`Request`] as JSON and the source that it applies to (a built-in example's name, a link or a file's text). Requests are self-contained, so a worker can be terminated and replaced at any time. A reply is JSON.
 
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 use switchyard_diagram::{Caption, Drawing, Language, Text, Theme, View};
 pub use switchyard_diagram::{Exploration, Outcome};
 
-/// What is asked about a source.
+/// A request from the page to a worker.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Request {
-    /// Its story and its picture: [`Reply::Shown`].
+    /// A request for the source's caption and picture, answered by [`Reply::Shown`].
     Show(DrawOptions),
-    /// Its picture as a file: [`Reply::Figure`].
+    /// A request for the picture as an SVG file, answered by [`Reply::Figure`].
     Figure(DrawOptions),
-    /// The lowest of these seeds with which the condition comes true: [`Reply::Hunted`].
+    /// A search for the lowest seed under which the condition becomes true, answered by [`Reply::Hunted`].
     Hunt {
-        /// A sentence in English.
+        /// The condition, as an English sentence.
         condition: String,
-        /// Tried in order.
+        /// The seeds to try, in order.
         seeds: Range<u64>,
     },
-    /// All interleavings within these limits: [`Reply::Explored`].
+    /// An exploration of all interleavings within the limits, answered by [`Reply::Explored`].
     Explore {
-        /// The most steps.
+        /// The maximum number of steps in a path.
         depth: Option<u32>,
-        /// The most states.
+        /// The maximum number of states to visit.
         states: u64,
     },
-    /// The probability of the condition over time: [`Reply::Futures`].
+    /// A request for the probability of the condition over time, answered by [`Reply::Futures`].
     Futures {
-        /// A sentence in English.
+        /// The condition, as an English sentence.
         condition: String,
-        /// How the curve is drawn.
+        /// The options for drawing the curve.
         options: DrawOptions,
     },
 }
 
-/// How a source is to be shown. What is `None` is the worker's choice.
+/// The options for drawing a source. The worker chooses any that are `None`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct DrawOptions {
     /// The key of a [`ConsistencyModel`].
     pub consistency: Option<String>,
-    /// Operations or messages.
+    /// The diagram to draw: operations or messages.
     pub view: Option<View>,
-    /// One key of the history.
+    /// The key of the history to draw.
     pub key: Option<String>,
-    /// The times at both edges.
+    /// The start and end of the displayed time range.
     pub window: Option<(i64, i64)>,
-    /// In CSS pixels.
+    /// The picture's width in CSS pixels.
     pub width: u32,
-    /// Of the story and of the words in the picture.
+    /// The language of the caption and of the picture's labels.
     pub language: Language,
-    /// Of the picture.
+    /// The picture's colour theme.
     pub theme: Theme,
 }
 
-/// What a worker says.
+/// A message from a worker to the page.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Reply {
-    /// It has started, and takes requests.
+    /// The worker has started and accepts requests.
     Ready(Catalogue),
-    /// A source with its story and its picture.
+    /// A source with its caption and picture.
     Shown(Box<RenderedSource>),
     /// An SVG file.
     Figure(String),
-    /// So many seeds of the range are tried.
+    /// The number of seeds of the current range tried so far.
     Tried(u64),
-    /// The range is done.
+    /// The result of searching a range of seeds.
     Hunted(Option<Counterexample>),
-    /// The explorer is this far; the properties are still empty.
+    /// The progress of an exploration, with its properties still empty.
     Exploring(Exploration),
-    /// The explorer is done.
+    /// The result of an exploration.
     Explored(Exploration),
-    /// The curve of the probability.
+    /// The probability curve.
     Futures(Drawing),
-    /// The request cannot be answered, and why.
+    /// The error message for a request that failed.
     Refused(String),
-    /// The worker did not load or has crashed, in the browser's words. The page's end says this for it.
+    /// The browser's error message for a worker that failed to load or has crashed. The page creates this reply itself.
     Lost(String),
 }
 
-/// What there is to choose from.
+/// The built-in examples and consistency models that the user can choose from.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Catalogue {
     /// The title of each group, with the name and the title of each built-in.
@@ -94,67 +93,67 @@ pub struct Catalogue {
 /// A consistency model.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ConsistencyModel {
-    /// As the command line and the address write it.
+    /// The model's identifier on the command line and in URLs.
     pub key: String,
-    /// Its name.
+    /// The model's display name.
     pub name: Text,
-    /// The sentence that defines it.
+    /// A one-sentence definition of the model.
     pub definition: Text,
 }
 
-/// What a source is.
+/// The metadata of a source.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct SourceInfo {
-    /// Its title.
+    /// The source's title.
     pub title: Text,
-    /// What it is about.
+    /// A short description of the source.
     pub summary: Text,
-    /// Its text, unless that is too long for the editor.
+    /// The source's text, or `None` if it is too long for the editor.
     pub text: Option<String>,
-    /// What stands after the `#` of its address, unless that is too long.
+    /// The URL fragment that opens the source, or `None` if it is too long.
     pub link: Option<String>,
-    /// The same on the playground, for a scenario of the scheduler.
+    /// The URL fragment that opens the source in the playground, if it is a scheduler scenario.
     pub playground: Option<String>,
-    /// Conditions to hunt for; none if it cannot be hunted.
+    /// The suggested conditions for a seed search. Empty if the source cannot be searched.
     pub conditions: Vec<Text>,
-    /// Whether all its interleavings can be explored.
+    /// Whether all interleavings of the source can be explored.
     pub explorable: bool,
 }
 
 /// A source as the page shows it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct RenderedSource {
-    /// What it is.
+    /// The source's metadata.
     pub about: SourceInfo,
-    /// None for a scenario of the scheduler.
+    /// The verdict and its explanation, or `None` for a scheduler scenario.
     pub story: Option<Caption>,
-    /// None where there is nothing to draw.
+    /// The picture, or `None` if there is nothing to draw.
     pub drawing: Option<Drawing>,
-    /// Time windows that show all of the view, one after the other; none where the drawing shows all of it.
+    /// Consecutive time windows that cover the whole view. Empty if the drawing already shows all of it.
     pub pages: Vec<(i64, i64)>,
     /// The views that have something to show.
     pub views: Vec<View>,
     /// The view of the drawing.
     pub view: Option<View>,
-    /// The history's first keys, the misfit's before all; none where the picture has all keys.
+    /// The history's first keys, starting with the one that violates the model. Empty if the picture shows all keys.
     pub keys: Vec<String>,
-    /// The key of the model that the history was checked against; none without a history.
+    /// The key of the model that the history was checked against, or `None` if there is no history.
     pub consistency: Option<String>,
 }
 
 /// A run in which the condition came true, after shrinking.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Counterexample {
-    /// The seed that found it.
+    /// The seed that produced the run.
     pub seed: u64,
-    /// Its steps as it was found.
+    /// Number of steps before shrinking.
     pub steps_before: usize,
-    /// Its steps after shrinking.
+    /// Number of steps after shrinking.
     pub steps: usize,
-    /// The scenario.
+    /// The text of the scenario that reproduces the run.
     pub text: String,
-    /// What stands after the `#` of its address on the playground, if it is shown there.
+    /// The run's URL fragment in the playground, if it is displayed there.
     pub playground: Option<String>,
-    /// What happens in it.
+    /// A step-by-step description of the run.
     pub storyboard: Vec<Text>,
 }

@@ -5,25 +5,25 @@ use switchyard_diagram::Language;
 use switchyard_text::translate;
 use yew::{Callback, Html, MouseEvent, Properties, component, html, use_state_eq};
 
-/// What there is to share.
+/// The properties of [`Share`].
 #[derive(PartialEq, Properties)]
 pub struct Props {
-    /// The address of what is shown, unless that is too long for one.
+    /// The URL of the displayed view, or `None` if the input is too long for a URL.
     pub address: Option<String>,
-    /// HTML for other pages, where there is a picture and an address.
+    /// The HTML for embedding, if there are both a picture and a URL.
     pub snippet: Option<String>,
     /// Saves the picture, where there is one.
     pub save_figure: Option<Callback<MouseEvent>>,
     /// Saves the text.
     pub save_text: Callback<MouseEvent>,
-    /// Of the labels.
+    /// The language of the labels.
     pub language: Language,
 }
 
-/// The buttons, and the snippet.
+/// Renders the share buttons and the embed snippet.
 #[component]
 pub fn Share(Props { address, snippet, save_figure, save_text, language }: &Props) -> Html {
-    // The text that was to be copied, and whether the clipboard took it.
+    // The text of the last copy attempt, and whether it succeeded.
     let copied = use_state_eq(|| None::<(String, bool)>);
     let copy = |text: &String| {
         let text = text.clone();
@@ -32,12 +32,12 @@ pub fn Share(Props { address, snippet, save_figure, save_text, language }: &Prop
             let text = text.clone();
             let copied = copied.clone();
             wasm_bindgen_futures::spawn_local(async move {
-                let done = browser::copy(&text).await;
-                copied.set(Some((text, done)));
+                let succeeded = browser::copy(&text).await;
+                copied.set(Some((text, succeeded)));
             });
         }
     };
-    let current = copied.as_ref().filter(|(text, _)| [address, snippet].iter().any(|it| it.as_ref() == Some(text)));
+    let current = copied.as_ref().filter(|(text, _)| [address, snippet].iter().any(|candidate| candidate.as_ref() == Some(text)));
     let note = match (current, address) {
         (Some((_, true)), _) => translate!(language, "Copied.", "已复制。"),
         (Some((_, false)), _) => translate!(

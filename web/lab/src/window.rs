@@ -3,21 +3,21 @@
 /// A change of the window.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WindowMove {
-    /// Half a window back.
+    /// A pan backwards by half the window's length.
     Earlier,
-    /// Half a window on.
+    /// A pan forwards by half the window's length.
     Later,
-    /// Half as long, around its middle.
+    /// A zoom to half the length, around the window's centre.
     ZoomIn,
-    /// Twice as long.
+    /// A zoom to twice the length.
     ZoomOut,
 }
 
 impl WindowMove {
-    /// The window after the move, within `whole`; `None` where the move changes nothing.
-    pub fn apply(self, window: (i64, i64), whole: (i64, i64)) -> Option<(i64, i64)> {
+    /// Returns the moved window, clamped to `bounds`, or `None` if the move is not possible.
+    pub fn apply(self, window: (i64, i64), bounds: (i64, i64)) -> Option<(i64, i64)> {
         // Times come from files, and their differences need not fit 64 bits.
-        let [from, to, first, last] = [window.0, window.1, whole.0, whole.1].map(i128::from);
+        let [from, to, first, last] = [window.0, window.1, bounds.0, bounds.1].map(i128::from);
         let length = to - from;
         let half = (to - from + 1) / 2;
         let (start, length) = match self {
@@ -38,7 +38,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_window_moves_within_the_whole() {
+    fn window_stays_within_its_bounds() {
         let cases = [
             (WindowMove::Earlier, (10, 50), Some((0, 40))),
             (WindowMove::Earlier, (0, 40), None),

@@ -1,4 +1,4 @@
-//! The figure: headline, choices, picture and reasons.
+//! Renders the main figure: the verdict, the display options, the picture and the explanation.
 
 use super::{Displayed, Lab, Message, Origin};
 use crate::address::{Query, view_key};
@@ -12,56 +12,56 @@ use switchyard_diagram::{Caption, Drawing, View};
 use switchyard_text::translate;
 use yew::{Context, Html, classes, html};
 
-/// A picture with no more stops than this needs no closer look.
+/// The maximum number of selectable items (stops) for which a picture needs no zoom controls.
 const UNZOOMED_STOPS_MAX: usize = 40;
 
 impl Lab {
-    /// The content of the main card.
+    /// Renders the content of the main card.
     pub(super) fn figure(&self, cx: &Context<Self>) -> Html {
         let language = self.language;
-        let Some(seen) = &self.displayed else {
-            let words = match self.error {
+        let Some(displayed) = &self.displayed else {
+            let message = match self.error {
                 Some(_) => translate!(language, "There is nothing to show.", "没有可显示的内容。"),
                 None => translate!(language, "Loading the laboratory …", "正在加载实验室……"),
             };
-            return html! { <h2 id="headline" class="loading" tabindex="-1">{ words }</h2> };
+            return html! { <h2 id="headline" class="loading" tabindex="-1">{ message }</h2> };
         };
-        let about = &seen.shown.about;
-        let is_unrun = seen.shown.consistency.is_none()
-            && seen.drawing.is_none()
+        let about = &displayed.shown.about;
+        let awaits_search = displayed.shown.consistency.is_none()
+            && displayed.drawing.is_none()
             && (about.explorable || !about.conditions.is_empty());
-        let Some(story) = seen.shown.story.as_ref().filter(|_| !is_unrun) else { return self.placeholder(seen) };
+        let Some(caption) = displayed.shown.story.as_ref().filter(|_| !awaits_search) else { return self.placeholder(displayed) };
         html! {
             <>
                 <div class="verdict" role="status">
                     <h2 id="headline" data-testid="headline" tabindex="-1">
-                        if story.holds.is_some() { { verdict_sign(story.holds) } }
-                        <span>{ &story.headline }</span>
+                        if caption.holds.is_some() { { verdict_sign(caption.holds) } }
+                        <span>{ &caption.headline }</span>
                     </h2>
-                    <p class="soft" data-testid="summary">{ &story.summary }</p>
+                    <p class="soft" data-testid="summary">{ &caption.summary }</p>
                 </div>
-                if !self.embedded && story.holds != Some(false) && !about.conditions.is_empty() && seen.view_settings.origin != Origin::Search {
+                if !self.embedded && caption.holds != Some(false) && !about.conditions.is_empty() && displayed.view_settings.origin != Origin::Search {
                     <p class="soft nudge">
                         { translate!(language, "This is one run of many. ", "这只是许多次运行中的一次。") }
                         <button class="link" onclick={|_| browser::press("#hunt.main")}>{ translate!(language, "Hunt through the others", "搜寻其他运行") }</button>
                     </p>
                 }
-                if !self.embedded { { self.choices(cx, seen) } }
-                if let Some(drawing) = &seen.drawing {
-                    <Picture id="picture" label={story.headline.clone()} drawing={Rc::clone(drawing)} {language}>{ reasons(story) }</Picture>
+                if !self.embedded { { self.choices(cx, displayed) } }
+                if let Some(drawing) = &displayed.drawing {
+                    <Picture id="picture" label={caption.headline.clone()} drawing={Rc::clone(drawing)} {language}>{ reasons(caption) }</Picture>
                 } else {
-                    { reasons(story) }
+                    { reasons(caption) }
                 }
             </>
         }
     }
 
-    /// In the place of a picture: a setting has no run before a search finds one, and the playground shows the scheduler's.
-    fn placeholder(&self, seen: &Displayed) -> Html {
+    /// Renders a placeholder for an input without a picture: an experiment for which no search has found a run yet, or a scheduler run, which only the playground can show.
+    fn placeholder(&self, displayed: &Displayed) -> Html {
         let language = self.language;
-        let about = &seen.shown.about;
-        let is_finding = seen.view_settings.origin == Origin::Search;
-        let (headline, words) = match (&about.playground, is_finding) {
+        let about = &displayed.shown.about;
+        let is_search_result = displayed.view_settings.origin == Origin::Search;
+        let (headline, message) = match (&about.playground, is_search_result) {
             (Some(_), true) => (
                 translate!(language, "The hunt has found a run.", "已找到一次运行。"),
                 translate!(
@@ -75,55 +75,55 @@ impl Lab {
                 translate!(language, "Let the search look for a run in which it does.", "让搜索去找一次出错的运行。"),
             ),
         };
-        let offered = !is_finding && !self.embedded;
-        let hunted = !about.conditions.is_empty();
+        let offers_search = !is_search_result && !self.embedded;
+        let can_hunt = !about.conditions.is_empty();
         // Only the button of a search that is not running has the class `main`.
         html! {
             <div class="verdict invitation">
                 <h2 id="headline" data-testid="headline" tabindex="-1">{ headline }</h2>
-                <p class="soft">{ words }</p>
+                <p class="soft">{ message }</p>
                 <p class="row">
-                    if offered && hunted {
+                    if offers_search && can_hunt {
                         <button class="main" onclick={|_| browser::press("#hunt.main")}>{ translate!(language, "Hunt for a run", "搜寻一次运行") }</button>
                     }
-                    if offered && about.explorable {
-                        <button class={(!hunted).then_some("main")} onclick={|_| browser::press("#explore.main")}>{ translate!(language, "Explore all interleavings", "遍历所有交错") }</button>
+                    if offers_search && about.explorable {
+                        <button class={(!can_hunt).then_some("main")} onclick={|_| browser::press("#explore.main")}>{ translate!(language, "Explore all interleavings", "遍历所有交错") }</button>
                     }
                     if let Some(link) = &about.playground {
-                        <a class={classes!("button", is_finding.then_some("main"))} href={format!("../play/#{link}")}>{ translate!(language, "Open in the playground", "在演练场中打开") }</a>
+                        <a class={classes!("button", is_search_result.then_some("main"))} href={format!("../play/#{link}")}>{ translate!(language, "Open in the playground", "在演练场中打开") }</a>
                     }
                 </p>
             </div>
         }
     }
 
-    fn choices(&self, cx: &Context<Self>, seen: &Displayed) -> Html {
+    fn choices(&self, cx: &Context<Self>, displayed: &Displayed) -> Html {
         let language = self.language;
-        let shown = &seen.shown;
-        // The address may have an alias, which the worker resolves.
-        let model = [&self.requested.query.consistency, &shown.consistency]
+        let rendered = &displayed.shown;
+        // The URL may use an alias of the model, which the worker resolves.
+        let model = [&self.requested.query.consistency, &rendered.consistency]
             .into_iter()
             .find_map(|key| self.catalogue.models.iter().find(|model| Some(&model.key) == key.as_ref()))
-            .filter(|_| shown.consistency.is_some());
-        // Under some models the summary is the definition.
-        let summary = shown.story.as_ref().map_or("", |story| &story.summary);
-        let definition = model.map(|it| it.definition.of(language)).filter(|definition| !summary.contains(definition));
-        let moves = seen.drawing.as_ref().and_then(|drawing| self.zoom_controls(cx, drawing));
-        let pager = seen.drawing.as_ref().and_then(|it| Pager::new(&shown.pages, self.requested.window, it.window));
-        if shown.views.len() < 2 && model.is_none() && moves.is_none() {
+            .filter(|_| rendered.consistency.is_some());
+        // Omit the model's definition if the summary already contains it.
+        let summary = rendered.story.as_ref().map_or("", |caption| &caption.summary);
+        let definition = model.map(|model| model.definition.of(language)).filter(|definition| !summary.contains(definition));
+        let zoom_controls = displayed.drawing.as_ref().and_then(|drawing| self.zoom_controls(cx, drawing));
+        let pager = displayed.drawing.as_ref().and_then(|drawing| Pager::new(&rendered.pages, self.requested.window, drawing.window));
+        if rendered.views.len() < 2 && model.is_none() && zoom_controls.is_none() {
             return Html::default();
         }
         html! {
             <div class="choices">
                 <div class="row">
-                    if shown.views.len() > 1 {
+                    if rendered.views.len() > 1 {
                         <div class="views" role="group" aria-label={translate!(language, "View", "视图")}>
-                            { for shown.views.iter().map(|view| self.view_button(cx, *view, shown.view)) }
+                            { for rendered.views.iter().map(|view| self.view_button(cx, *view, rendered.view)) }
                         </div>
                     }
                     if let Some(model) = model { { self.model_field(cx, &model.key) } }
-                    if shown.keys.len() > 1 && shown.view == Some(View::Operations) { { self.key_field(cx, &shown.keys) } }
-                    { moves }
+                    if rendered.keys.len() > 1 && rendered.view == Some(View::Operations) { { self.key_field(cx, &rendered.keys) } }
+                    { zoom_controls }
                 </div>
                 if let Some(definition) = definition { <p class="soft" data-testid="definition">{ definition }</p> }
                 if let Some(pager) = pager { { pager.view(language, &cx.link().callback(|page| Message::Window(Some(page)))) } }
@@ -139,7 +139,7 @@ impl Lab {
             <span class="field">
                 <label for="consistency">{ translate!(language, "Consistency model", "一致性模型") }</label>
                 <Select id="consistency" value={chosen.to_owned()} {choose}>
-                    { for self.catalogue.models.iter().map(|it| html! { <option value={it.key.clone()}>{ it.name.of(language) }</option> }) }
+                    { for self.catalogue.models.iter().map(|model| html! { <option value={model.key.clone()}>{ model.name.of(language) }</option> }) }
                 </Select>
             </span>
         }
@@ -163,20 +163,20 @@ impl Lab {
         }
     }
 
-    fn view_button(&self, cx: &Context<Self>, view: View, shown: Option<View>) -> Html {
+    fn view_button(&self, cx: &Context<Self>, view: View, current: Option<View>) -> Html {
         let query = Query { view: Some(view), ..self.requested.query.clone() };
         let onclick = cx.link().callback(move |_| Message::Choose(query.clone()));
         let name = match view {
             View::Operations => translate!(self.language, "Operations", "操作"),
             View::Messages => translate!(self.language, "Messages", "消息"),
         };
-        html! { <button data-testid={view_key(view)} aria-pressed={(shown == Some(view)).to_string()} {onclick}>{ name }</button> }
+        html! { <button data-testid={view_key(view)} aria-pressed={(current == Some(view)).to_string()} {onclick}>{ name }</button> }
     }
 
     fn zoom_controls(&self, cx: &Context<Self>, drawing: &Drawing) -> Option<Html> {
         let language = self.language;
-        let is_whole = WindowMove::ZoomOut.apply(drawing.window, drawing.whole).is_none();
-        if is_whole && drawing.stops.len() <= UNZOOMED_STOPS_MAX && self.requested.window.is_none() {
+        let is_zoomed_out = WindowMove::ZoomOut.apply(drawing.window, drawing.whole).is_none();
+        if is_zoomed_out && drawing.stops.len() <= UNZOOMED_STOPS_MAX && self.requested.window.is_none() {
             return None;
         }
         let button = |id, label, path, window: Option<Option<(i64, i64)>>| {
@@ -195,15 +195,15 @@ impl Lab {
     }
 }
 
-fn reasons(story: &Caption) -> Html {
+fn reasons(caption: &Caption) -> Html {
     let reason = |(question, answer): &(String, String)| html! { <div><dt>{ question }</dt><dd>{ answer }</dd></div> };
     html! {
         <>
-            if !story.reasons.is_empty() {
-                <dl class="reasons" data-testid="reasons">{ for story.reasons.iter().map(reason) }</dl>
+            if !caption.reasons.is_empty() {
+                <dl class="reasons" data-testid="reasons">{ for caption.reasons.iter().map(reason) }</dl>
             }
-            if !story.facts.is_empty() {
-                <ul class="facts" data-testid="facts">{ for story.facts.iter().map(|fact| html! { <li>{ fact }</li> }) }</ul>
+            if !caption.facts.is_empty() {
+                <ul class="facts" data-testid="facts">{ for caption.facts.iter().map(|fact| html! { <li>{ fact }</li> }) }</ul>
             }
         </>
     }

@@ -14,19 +14,19 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{DragEvent, Event, File};
 use yew::Context;
 
-/// The largest file, in megabytes: the limit of the history reader in wasm. 100,000 list-append transactions take 28.
+/// The maximum file size in megabytes, which is the limit of the history parser in wasm. 100,000 list-append transactions take 28 MB.
 const FILE_MB_MAX: u32 = 64;
-/// How many bytes of a file decide which program reads it.
+/// Number of leading bytes used to decide whether a file is for the laboratory or the playground.
 const SNIFF_BYTES: i32 = 131_072;
 /// The width of a picture that is saved.
 const SAVED_WIDTH: u32 = 960;
 
 impl Lab {
     pub(super) fn request_figure(&mut self, cx: &Context<Self>) {
-        let Some(seen) = &self.displayed else { return };
+        let Some(displayed) = &self.displayed else { return };
         let theme = if browser::is_dark() { Theme::Dark } else { Theme::Light };
-        let options = DrawOptions { theme, width: SAVED_WIDTH, ..self.draw_options(&seen.view_settings) };
-        let source = seen.view_settings.source.clone();
+        let options = DrawOptions { theme, width: SAVED_WIDTH, ..self.draw_options(&displayed.view_settings) };
+        let source = displayed.view_settings.source.clone();
         self.connection(cx).send(&Request::Figure(options), &source);
     }
 
@@ -38,15 +38,15 @@ impl Lab {
         self.save(&text, if is_scenario { "yaml" } else { "txt" });
     }
 
-    pub(super) fn save(&mut self, text: &Source, ending: &str) {
+    pub(super) fn save(&mut self, text: &Source, extension: &str) {
         let name = self.link().filter(|link| !link.contains('.')).unwrap_or("switchyard");
-        if let Err(error) = browser::save(text, &format!("{name}.{ending}")) {
+        if let Err(error) = browser::save(text, &format!("{name}.{extension}")) {
             self.error = Some((Origin::Chooser, browser::error_message(&error)));
         }
     }
 }
 
-/// The first file of a drop. A drag of files is kept from the browser, which would leave the page for them.
+/// Returns the first dropped file. Prevents the default action for file drags, which would navigate away.
 pub(super) fn dropped_file(event: &Event) -> Option<File> {
     let data = event.dyn_ref::<DragEvent>()?.data_transfer()?;
     if data.types().includes(&"Files".into(), 0) {
@@ -55,12 +55,12 @@ pub(super) fn dropped_file(event: &Event) -> Option<File> {
     data.files()?.get(0)
 }
 
-/// Reads a file; one of the playground's is handed to it, unless this page is `embedded` in another.
+/// Reads `file`. A file for the playground is handed over to it, unless this page is `embedded`.
 pub(super) async fn open(file: File, language: Language, embedded: bool) -> Option<Message> {
     let name = file.name();
     let head = head(&file).await.unwrap_or_default();
     let is_for_playground = Place::for_file(&name, &head) == Some(Place::Playground);
-    // The reader of workbooks also names the kind of a file that is too large for the engine.
+    // The workbook reader also identifies the format of a file that is too large for the engine.
     let needs_reader = workbook::is_zip(&head) || is_too_large(&file) && !is_for_playground;
     let sheet = if needs_reader { workbook::read_sheet(&file, true).await } else { Ok(None) };
     let sheet = match sheet {

@@ -1,4 +1,4 @@
-//! The page's layout: the header, the subject, the figure, and the searches beside it.
+//! The page's layout: the header, the input selector, the figure, and the search panels next to it.
 
 use super::{Displayed, Lab, Message, Origin, SearchTarget};
 use crate::address::Query;
@@ -16,14 +16,14 @@ use web_sys::HtmlInputElement;
 use yew::{Context, Event, Html, MouseEvent, TargetCast, html};
 
 impl Lab {
-    /// The whole page.
+    /// Renders the whole page.
     pub(super) fn page(&self, cx: &Context<Self>) -> Html {
         let language = self.language;
-        let (in_editor, elsewhere) = match &self.error {
+        let (editor_error, page_error) = match &self.error {
             Some((Origin::Editor, error)) if self.editing => (Some(error.clone()), None),
             error => (None, error.as_ref().map(|(_, error)| error)),
         };
-        let text = self.displayed.as_ref().and_then(|seen| seen.shown.about.text.clone()).unwrap_or_default();
+        let text = self.displayed.as_ref().and_then(|displayed| displayed.shown.about.text.clone()).unwrap_or_default();
         let run = cx.link().callback(|text: String| Message::Open(text.into(), Origin::Editor));
         html! {
             <>
@@ -31,19 +31,19 @@ impl Lab {
                 <main class="parts">
                     <div class="bench">
                         { self.source_picker(cx) }
-                        if let Some(error) = elsewhere { { error_alert("error", error) } }
+                        if let Some(error) = page_error { { error_alert("error", error) } }
                         if let Some(Origin::File { note: Some(note), .. }) = self.displayed.as_ref().map(|displayed| &displayed.view_settings.origin) {
                             <p class="soft" role="status" data-testid="sheet-note">{ note }</p>
                         }
-                        if self.editing { <Editor {text} error={in_editor} {language} {run} /> }
+                        if self.editing { <Editor {text} error={editor_error} {language} {run} /> }
                         <section class="card" aria-labelledby="headline" aria-busy={self.pending.is_some().to_string()}>
                             <div ref={&self.picture_ref}>{ self.figure(cx) }</div>
                         </section>
-                        if let (Some(seen), Some(searched)) = (&self.displayed, &self.search_target) { { self.futures(seen, searched) } }
+                        if let (Some(displayed), Some(target)) = (&self.displayed, &self.search_target) { { self.futures(displayed, target) } }
                     </div>
                     <div class="side">
-                        if let Some(searched) = &self.search_target { { self.searches(cx, searched) } }
-                        if let Some(seen) = &self.displayed { { self.share(cx, seen) } }
+                        if let Some(target) = &self.search_target { { self.searches(cx, target) } }
+                        if let Some(displayed) = &self.displayed { { self.share(cx, displayed) } }
                         { self.files() }
                     </div>
                 </main>
@@ -51,7 +51,7 @@ impl Lab {
         }
     }
 
-    /// The figure alone, for a frame in another page.
+    /// Renders only the figure, for an iframe in another page.
     pub(super) fn embedded_page(&self, cx: &Context<Self>) -> Html {
         html! {
             <main class="embedded">
@@ -70,7 +70,7 @@ impl Lab {
 
     fn top_bar(&self, cx: &Context<Self>) -> Html {
         let language = self.language;
-        // The address belongs to the subject, so the focus moves without it.
+        // The URL fragment identifies the input, so move the focus without navigating.
         let skip = |event: MouseEvent| {
             event.prevent_default();
             browser::focus_first("#headline");
@@ -94,31 +94,31 @@ impl Lab {
         }
     }
 
-    /// The chooser of built-ins, the buttons for files and text, and what the subject is about.
+    /// Renders the selector of built-in examples, the open and edit buttons, and the input's summary.
     fn source_picker(&self, cx: &Context<Self>) -> Html {
         let language = self.language;
-        let line =
+        let render_option =
             |(name, title): &(String, Text)| html! { <option value={name.clone()}>{ title.of(language) }</option> };
-        let group = |(title, lines): &(Text, Vec<(String, Text)>)| {
-            html! { <optgroup label={title.of(language).to_owned()}>{ for lines.iter().map(line) }</optgroup> }
+        let group = |(title, members): &(Text, Vec<(String, Text)>)| {
+            html! { <optgroup label={title.of(language).to_owned()}>{ for members.iter().map(render_option) }</optgroup> }
         };
         let chosen = match self.requested.origin {
             Origin::Chooser => self.requested.source.as_string(),
             _ => self.link().map(str::to_owned),
         };
-        let mut builtins = self.catalogue.groups.iter().flat_map(|(_, lines)| lines);
+        let mut builtins = self.catalogue.groups.iter().flat_map(|(_, members)| members);
         let value = chosen.filter(|chosen| builtins.any(|(name, _)| name == chosen)).unwrap_or_default();
         let choose = cx.link().callback(|name: String| Message::Open(name.into(), Origin::Chooser));
         let onchange = cx.link().batch_callback(|event: Event| {
             let input: HtmlInputElement = event.target_unchecked_into();
             let file = input.files()?.get(0);
-            // The same file may be chosen again after a change.
+            // Clear the input, so that the same file can be chosen again after it has been edited.
             input.set_value("");
             file.map(Message::OpenFile)
         });
-        let summary = self.displayed.as_ref().map_or("", |seen| seen.shown.about.summary.of(language));
-        let is_finding = self.displayed.as_ref().is_some_and(|seen| seen.view_settings.origin == Origin::Search);
-        let searched = self.search_target.as_ref().filter(|_| is_finding);
+        let summary = self.displayed.as_ref().map_or("", |displayed| displayed.shown.about.summary.of(language));
+        let is_search_result = self.displayed.as_ref().is_some_and(|displayed| displayed.view_settings.origin == Origin::Search);
+        let target = self.search_target.as_ref().filter(|_| is_search_result);
         html! {
             <div class="subject">
                 <div class="row">
@@ -136,7 +136,7 @@ impl Lab {
                     </button>
                 </div>
                 <p class="soft" data-testid="about">
-                    if let Some(source) = searched.map(|searched| searched.source.clone()) {
+                    if let Some(source) = target.map(|target| target.source.clone()) {
                         { translate!(language, "The search found this run. ", "这是搜索找到的运行。") }
                         <button class="link" data-testid="back" onclick={cx.link().callback(move |_| Message::Open(source.clone(), Origin::Address))}>
                             { translate!(language, "Back to the scenario", "返回原场景") }
@@ -168,25 +168,24 @@ impl Lab {
         }
     }
 
-    /// Futures are sampled from a run that has randomness in it. The first condition is a violation, so a run without one
-    /// has no curve for that one.
-    fn futures(&self, seen: &Displayed, SearchTarget { about, condition, .. }: &SearchTarget) -> Html {
+    /// Renders the panel that samples continuations of a randomised run. The first suggested condition is a violation, so the panel is hidden if that condition is selected and the run has no violation.
+    fn futures(&self, displayed: &Displayed, SearchTarget { about, condition, .. }: &SearchTarget) -> Html {
         let holds =
-            seen.shown.story.as_ref().map_or(seen.view_settings.origin != Origin::Search, |it| it.holds != Some(false));
+            displayed.shown.story.as_ref().map_or(displayed.view_settings.origin != Origin::Search, |caption| caption.holds != Some(false));
         let is_first = about.conditions.first().is_some_and(|first| first.en == *condition);
-        if seen.shown.about.conditions.is_empty() || condition.is_empty() || (holds && is_first) {
+        if displayed.shown.about.conditions.is_empty() || condition.is_empty() || (holds && is_first) {
             return Html::default();
         }
-        let suggested = about.conditions.iter().find(|it| it.en == *condition);
-        let condition_label = suggested.map_or(condition.as_str(), |it| it.of(self.language)).to_owned();
-        html! { <Futures source={seen.view_settings.source.clone()} condition={condition.clone()} {condition_label} options={self.draw_options(&seen.view_settings)} /> }
+        let suggested = about.conditions.iter().find(|suggestion| suggestion.en == *condition);
+        let condition_label = suggested.map_or(condition.as_str(), |suggestion| suggestion.of(self.language)).to_owned();
+        html! { <Futures source={displayed.view_settings.source.clone()} condition={condition.clone()} {condition_label} options={self.draw_options(&displayed.view_settings)} /> }
     }
 
-    fn share(&self, cx: &Context<Self>, seen: &Displayed) -> Html {
-        let query = Query { view: seen.shown.view, ..seen.view_settings.query.clone() };
-        let link = self.link().filter(|_| seen.drawing.is_some());
+    fn share(&self, cx: &Context<Self>, displayed: &Displayed) -> Html {
+        let query = Query { view: displayed.shown.view, ..displayed.view_settings.query.clone() };
+        let link = self.link().filter(|_| displayed.drawing.is_some());
         let snippet = link.map(|link| query.snippet(&browser::page_url(), link, self.title(), self.language));
-        let save_figure = seen.drawing.as_ref().map(|_| cx.link().callback(|_| Message::SaveFigure));
+        let save_figure = displayed.drawing.as_ref().map(|_| cx.link().callback(|_| Message::SaveFigure));
         let save_text = cx.link().callback(|_| Message::SaveText);
         html! { <Share address={self.address()} {snippet} {save_figure} {save_text} language={self.language} /> }
     }

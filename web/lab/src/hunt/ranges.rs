@@ -6,29 +6,29 @@
 use crate::protocol::Counterexample;
 use std::ops::Range;
 
-/// Ranges begin short, since a seed of the scheduler takes long, and grow with the seeds that are behind them.
+/// The bounds of a range's length. Ranges start short, because a scheduler run takes long, and grow with the number of seeds already assigned.
 const LENGTH: Range<u64> = 4..2048;
 
-/// The seeds of one hunt.
+/// The progress of one seed search.
 #[derive(Debug)]
 pub struct SeedRanges {
     /// The first seed that no thread has been given.
     next: u64,
     end: u64,
-    /// For each thread its range, and how many seeds of it are tried.
+    /// Each thread's current range, and the number of its seeds tried so far.
     running: Vec<Option<(Range<u64>, u64)>>,
-    /// Seeds of ranges that are done.
+    /// Number of seeds in finished ranges.
     done: u64,
     best: Option<Counterexample>,
 }
 
 impl SeedRanges {
-    /// The seeds from 0 up to `end`, for so many threads.
+    /// Creates a search of the seeds `0..end` for `threads` threads.
     pub fn new(end: u64, threads: usize) -> Self {
         Self { next: 0, end, running: vec![None; threads], done: 0, best: None }
     }
 
-    /// The next range for a thread that has none; `None` when nothing is left that could win.
+    /// Assigns the next range to the idle `thread`. Returns `None` if no remaining seed could improve the result.
     pub fn assign(&mut self, thread: usize) -> Option<Range<u64>> {
         if self.best.is_some() || self.next == self.end {
             return None;
@@ -40,14 +40,14 @@ impl SeedRanges {
         Some(range)
     }
 
-    /// A thread has tried so many seeds of its range.
+    /// Records that `thread` has tried `tried` seeds of its range.
     pub fn advance(&mut self, thread: usize, tried: u64) {
-        if let Some((range, before)) = &mut self.running[thread] {
-            *before = tried.min(range.end - range.start);
+        if let Some((range, progress)) = &mut self.running[thread] {
+            *progress = tried.min(range.end - range.start);
         }
     }
 
-    /// A thread is done with its range.
+    /// Records that `thread` has finished its range, with the counterexample that it found, if any.
     pub fn finish(&mut self, thread: usize, counterexample: Option<Counterexample>) {
         if let Some((range, _)) = self.running[thread].take() {
             self.done += range.end - range.start;
@@ -55,17 +55,17 @@ impl SeedRanges {
         self.best = self.best.take().into_iter().chain(counterexample).min_by_key(|counterexample| counterexample.seed);
     }
 
-    /// How many seeds are tried.
+    /// Returns the number of seeds tried so far.
     pub fn tried(&self) -> u64 {
         self.done + self.running.iter().flatten().map(|(_, tried)| tried).sum::<u64>()
     }
 
-    /// How many seeds there are.
+    /// Returns the total number of seeds.
     pub fn end(&self) -> u64 {
         self.end
     }
 
-    /// Whether the result is known.
+    /// Returns whether the result is final.
     pub fn is_over(&self) -> bool {
         let mut running = self.running.iter().flatten();
         match &self.best {
@@ -74,7 +74,7 @@ impl SeedRanges {
         }
     }
 
-    /// The counterexample with the lowest seed so far.
+    /// Returns the counterexample with the lowest seed so far.
     pub fn best(&self) -> Option<&Counterexample> {
         self.best.as_ref()
     }
