@@ -19,15 +19,15 @@ use switchyard::standby::Standby;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// A scenario that comes with the program.
+/// A built-in scenario.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 struct BuiltinScenario {
-    /// How it is called: what `new Session` takes.
+    /// The scenario's name, as accepted by `new Session`.
     key: &'static str,
-    /// Its title.
+    /// The scenario's title.
     title: String,
-    /// One or two sentences.
+    /// A description in one or two sentences.
     summary: String,
 }
 
@@ -41,11 +41,11 @@ struct Families {
     balance: Vec<PolicyEntry>,
     /// Placement rules.
     place: Vec<PolicyEntry>,
-    /// Predictors of work.
+    /// Predictors of a task's length.
     predict: Vec<PolicyEntry>,
     /// Retry policies.
     retry: Vec<PolicyEntry>,
-    /// Guards of clients: budgets, breakers, limits.
+    /// Client-side guards: retry budgets, circuit breakers and limits.
     guard: Vec<PolicyEntry>,
     /// Admission rules.
     admit: Vec<PolicyEntry>,
@@ -63,15 +63,15 @@ struct Families {
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 struct PolicyEntry {
-    /// How scenarios spell it.
+    /// The policy's name in scenario files.
     key: &'static str,
-    /// The field's standard name.
+    /// The policy's standard name in the literature.
     name: &'static str,
-    /// One sentence.
+    /// A one-sentence description.
     summary: &'static str,
-    /// The paper or book that it comes from.
+    /// The paper or book that the policy comes from.
     source: &'static str,
-    /// What can be set.
+    /// The policy's parameters.
     params: Vec<ParamEntry>,
 }
 
@@ -79,24 +79,24 @@ struct PolicyEntry {
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 struct ParamEntry {
-    /// How scenarios spell it.
+    /// The parameter's name in scenario files.
     key: &'static str,
-    /// What it does.
+    /// A description of the parameter's effect.
     help: &'static str,
-    /// What it takes, in words.
+    /// A description of the accepted values.
     takes: String,
     /// Default value; for a choice, the index of the option.
     default: Value,
 }
 
-/// The declarations of what leaves here.
+/// Registers this module's output types for `types.d.ts`.
 #[cfg(test)]
 pub fn declare(out: &mut crate::typescript::Declarations) {
     out.declare_output::<BuiltinScenario>();
     out.declare_output::<Families>();
 }
 
-/// The scenarios that come with the program, in the order in which the playground shows them.
+/// Returns the built-in scenarios, in the order in which the playground lists them.
 #[wasm_bindgen(unchecked_return_type = "BuiltinScenario[]")]
 pub fn scenarios() -> Result<JsValue, Thrown> {
     record_call("scenarios".to_owned())?;
@@ -107,7 +107,7 @@ pub fn scenarios() -> Result<JsValue, Thrown> {
     to_js(&builtin::SCENARIOS.iter().map(entry).collect::<Vec<_>>())
 }
 
-/// Every policy with its parameters and its source.
+/// Returns every policy with its parameters and its source in the literature.
 #[wasm_bindgen(unchecked_return_type = "Families")]
 pub fn policies() -> Result<JsValue, Thrown> {
     record_call("policies".to_owned())?;

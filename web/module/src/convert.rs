@@ -1,7 +1,6 @@
 //! Conversion between JavaScript values and the core's types: scenarios, inputs, times and options in, plain objects out.
 //!
-//! Numbers of 64 bits leave as JavaScript's numbers. All that a run counts stays far below 2^53, where these are exact; a
-//! scenario's seed has to, and is refused otherwise.
+//! 64-bit integers are converted to JavaScript numbers, which are exact below 2^53. A run's counters stay far below that, and a larger seed is rejected.
 
 use crate::error::{Thrown, remember_seed};
 use js_sys::JSON;
@@ -18,84 +17,84 @@ use switchyard::scenario::{Input, RunConfig, ScenarioError, from_text};
 use switchyard::session::Session;
 use wasm_bindgen::JsValue;
 
-/// The largest whole number up to which JavaScript has all.
+/// The largest seed, equal to JavaScript's `Number.MAX_SAFE_INTEGER`.
 const SEED_MAX: u64 = (1 << 53) - 1;
 
-/// What of a scenario is replaced before it runs.
+/// Overrides that are applied to a scenario before it runs.
 #[derive(Debug, Default, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct Options {
-    /// The seed of all chance.
+    /// The random seed.
     pub seed: Option<u64>,
-    /// When the run ends.
+    /// The time at which the run ends.
     pub until: Option<Time>,
     /// Values by their paths: `{ "policies.queue": "sjf", "nodes.0.count": 4 }`.
     pub set: BTreeMap<String, serde_json::Value>,
 }
 
-/// How far to go at most.
+/// Limits on how much one call may simulate.
 #[derive(Clone, Copy, Debug, Default, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct Limits {
-    /// The most events, 10 million unless told otherwise. A run stops with the step in which it has so many, or after eight
-    /// times as many steps that nothing came of.
+    /// The maximum number of events, 10 million by default. A run stops after the step that reaches this number, or after eight times as many steps, since some steps emit no event.
     pub max_events: Option<u64>,
 }
 
 /// The default limit on events.
 const EVENTS_DEFAULT: u64 = 10_000_000;
+/// The number of steps allowed per allowed event.
+const STEPS_PER_EVENT: u64 = 8;
 
 impl Limits {
-    /// Goes on until `advance`, which is asked for so many steps and tells the number of events so far, has arrived; false
-    /// when a limit was met first.
-    pub fn run_within(self, before: u64, mut advance: impl FnMut(u64) -> (bool, u64)) -> bool {
-        let most = self.max_events.unwrap_or(EVENTS_DEFAULT);
-        let mut left = most.saturating_mul(8);
-        let mut happened = 0_u64;
-        while left > 0 && happened < most {
-            // Close to the end single steps, so that it is not passed by far.
-            let steps = ((most - happened) / 16).clamp(1, 100_000).min(left);
+    /// Calls `advance` until it reaches its target or a limit is hit, and returns whether it reached the target. `advance` takes a number of steps, and returns whether it has arrived and the total number of events, which starts at `events_before`.
+    pub fn run_within(self, events_before: u64, mut advance: impl FnMut(u64) -> (bool, u64)) -> bool {
+        let max_events = self.max_events.unwrap_or(EVENTS_DEFAULT);
+        let mut steps_left = max_events.saturating_mul(STEPS_PER_EVENT);
+        let mut new_events = 0_u64;
+        while steps_left > 0 && new_events < max_events {
+            // Take fewer steps near the limit, so as not to overshoot it by much.
+            let steps = ((max_events - new_events) / 16).clamp(1, 100_000).min(steps_left);
             let (arrived, events) = advance(steps);
             if arrived {
                 return true;
             }
-            left -= steps;
-            happened = events.saturating_sub(before);
+            steps_left -= steps;
+            new_events = events.saturating_sub(events_before);
         }
         false
     }
 }
 
-/// Plain data as plain objects: absent values are `null`, maps are objects, times are seconds.
+/// Converts `data` to plain JavaScript values: absent values become `null`, maps become objects, and times become seconds.
 ///
 /// # Errors
-/// A number is beyond those that JavaScript has.
+/// Returns an error if JavaScript cannot represent a number exactly.
 pub fn to_js(data: &impl Serialize) -> Result<JsValue, Thrown> {
     let serializer = serde_wasm_bindgen::Serializer::json_compatible();
-    let made = data.compact().serialize(&serializer);
-    made.map_err(|error| Thrown::argument(&error.to_string()))
+    let converted = data.compact().serialize(&serializer);
+    converted.map_err(|error| Thrown::argument(&error.to_string()))
 }
 
-/// Options out of an object; the defaults when there is none. Read by the core's own reader, which refuses unknown fields.
+/// Parses an options object, or returns the defaults for `undefined` and `null`. Uses the core's parser, which rejects unknown fields.
 ///
 /// # Errors
-/// Where a field is unknown or of another type.
-pub fn options<T: DeserializeOwned + Default>(given: &JsValue) -> Result<T, Thrown> {
-    if given.is_undefined() || given.is_null() {
+/// Returns an error if a field is unknown or has the wrong type.
+pub fn options<T: DeserializeOwned + Default>(argument: &JsValue) -> Result<T, Thrown> {
+    if argument.is_undefined() || argument.is_null() {
         return Ok(T::default());
     }
-    let (text, written) = text(given, "options")?;
-    from_text(&text).map_err(|error| locate_if_text(error, written).into())
+    let (text, is_text) = text(argument, "options")?;
+    from_text(&text).map_err(|error| locate_if_text(error, is_text).into())
 }
 
-/// A time: a number of seconds, or a text such as `12.5s` or `250ms`.
+/// Parses a time from a number of seconds, or from a string such as `12.5s` or `250ms`.
 ///
 /// # Errors
-/// It is neither.
-pub fn time(given: &JsValue) -> Result<Time, Thrown> {
-    let read = match (given.as_f64(), given.as_string()) {
+/// Returns an error if `argument` has neither form.
+pub fn time(argument: &JsValue) -> Result<Time, Thrown> {
+    let parsed = match (argument.as_f64(), argument.as_string()) {
         (Some(f64::INFINITY), _) => return Ok(Time::NEVER),
         (Some(seconds), _) => seconds.to_string().parse::<Time>(),
         (None, Some(text)) => text.parse(),
@@ -103,55 +102,55 @@ pub fn time(given: &JsValue) -> Result<Time, Thrown> {
             return Err(Thrown::argument("a time was expected: a number of seconds, or a text such as 250ms"));
         }
     };
-    read.map_err(|error| Thrown::argument(&error.to_string()))
+    parsed.map_err(|error| Thrown::argument(&error.to_string()))
 }
 
-/// A text as it is, and an object as JSON: the core reads both, and knows where an error is.
-fn text(given: &JsValue, what: &str) -> Result<(String, bool), Thrown> {
-    if let Some(text) = given.as_string() {
+/// Returns a string unchanged or an object as JSON, and whether `argument` was a string. The core parses both and locates errors in them.
+fn text(argument: &JsValue, expected: &str) -> Result<(String, bool), Thrown> {
+    if let Some(text) = argument.as_string() {
         return Ok((text, true));
     }
-    let json = given.is_object().then(|| JSON::stringify(given).ok()).flatten().and_then(|json| json.as_string());
-    let json = json.ok_or_else(|| Thrown::argument(&format!("{what} was expected: a text or an object")))?;
+    let json = argument.is_object().then(|| JSON::stringify(argument).ok()).flatten().and_then(|json| json.as_string());
+    let json = json.ok_or_else(|| Thrown::argument(&format!("{expected} was expected: a text or an object")))?;
     Ok((json, false))
 }
 
-/// An object has no lines.
-fn locate_if_text(error: ScenarioError, written: bool) -> ScenarioError {
-    if written { error } else { ScenarioError { line: 0, column: 0, ..error } }
+/// Clears the error's line and column if the input was an object, which has no lines.
+fn locate_if_text(error: ScenarioError, is_text: bool) -> ScenarioError {
+    if is_text { error } else { ScenarioError { line: 0, column: 0, ..error } }
 }
 
-/// An input: `crash: w1`, or `{ crash: "w1" }`.
+/// Parses an input such as `crash: w1` or `{ crash: "w1" }`.
 ///
 /// # Errors
-/// Where it is not as inputs are.
-pub fn input(given: &JsValue) -> Result<Input, Thrown> {
-    let (text, written) = text(given, "an input such as \"crash: w1\"")?;
-    from_text(&text).map_err(|error| locate_if_text(error, written).into())
+/// Returns an error if `argument` is not a valid input.
+pub fn input(argument: &JsValue) -> Result<Input, Thrown> {
+    let (text, is_text) = text(argument, "an input such as \"crash: w1\"")?;
+    from_text(&text).map_err(|error| locate_if_text(error, is_text).into())
 }
 
-/// A scenario: the key of a built-in one, the text of one in YAML or JSON, an object, or a link.
+/// Parses a scenario from a built-in's name, YAML or JSON text, an object, or a link, and applies `options`.
 ///
 /// # Errors
-/// The first thing that is wrong with it.
-pub fn scenario(given: &JsValue, options: &Options) -> Result<RunConfig, Thrown> {
-    let (text, written) = text(given, "a scenario")?;
-    let mut sets: Vec<_> = options.set.iter().map(|(path, value)| (path.clone(), yaml(value))).collect();
-    sets.extend(options.until.map(|until| ("until".to_owned(), until.to_string())));
-    sets.extend(options.seed.map(|seed| ("seed".to_owned(), seed.to_string())));
-    let sets: Vec<_> = sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
-    let config = if written && link::is_link(&text) {
+/// Returns an error for the first problem in the scenario.
+pub fn scenario(argument: &JsValue, options: &Options) -> Result<RunConfig, Thrown> {
+    let (text, is_text) = text(argument, "a scenario")?;
+    let mut overrides: Vec<_> = options.set.iter().map(|(path, value)| (path.clone(), yaml(value))).collect();
+    overrides.extend(options.until.map(|until| ("until".to_owned(), until.to_string())));
+    overrides.extend(options.seed.map(|seed| ("seed".to_owned(), seed.to_string())));
+    let overrides: Vec<_> = overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+    let config = if is_text && link::is_link(&text) {
         let config = RunLink::decode(&text)?.to_config();
-        if sets.is_empty() { config } else { config.changed(&sets)? }
+        if overrides.is_empty() { config } else { config.changed(&overrides)? }
     } else {
-        let text = if written { builtin_text(&text)?.unwrap_or(&text) } else { &text };
-        RunConfig::parse_with(text, &sets).map_err(|error| locate_if_text(error, written))?
+        let text = if is_text { builtin_text(&text)?.unwrap_or(&text) } else { &text };
+        RunConfig::parse_with(text, &overrides).map_err(|error| locate_if_text(error, is_text))?
     };
     note_seed(config.scenario.seed)?;
     Ok(config)
 }
 
-/// Remembers the seed, if JavaScript has such a number.
+/// Records `seed` for panic reports, or rejects it if JavaScript cannot represent it exactly.
 fn note_seed(seed: u64) -> Result<(), Thrown> {
     if seed > SEED_MAX {
         let message = format!("{seed} is more than JavaScript counts exactly: expected at most {SEED_MAX}");
@@ -161,28 +160,28 @@ fn note_seed(seed: u64) -> Result<(), Thrown> {
     Ok(())
 }
 
-/// A session at its start, or where a link left it; for a link whose run comes to something else here, since when.
+/// Creates a session at its start, or at a link's position. If a link's run differs in this version, also returns a message about where it diverges.
 ///
 /// # Errors
-/// As for [`scenario`].
-pub fn session(given: &JsValue, options: &Options) -> Result<(Session, Option<String>), Thrown> {
-    let bare = options.set.is_empty() && options.until.is_none() && options.seed.is_none();
-    match given.as_string().filter(|text| bare && link::is_link(text)) {
+/// Returns an error in the same cases as [`scenario`].
+pub fn session(argument: &JsValue, options: &Options) -> Result<(Session, Option<String>), Thrown> {
+    let has_no_overrides = options.set.is_empty() && options.until.is_none() && options.seed.is_none();
+    match argument.as_string().filter(|text| has_no_overrides && link::is_link(text)) {
         Some(text) => {
             let shared = RunLink::decode(&text)?;
             note_seed(shared.link.scenario.seed)?;
             let (session, departure) = shared.open()?;
             Ok((session, departure.map(|departure| departure.to_string())))
         }
-        None => Ok((Session::from_config(scenario(given, options)?)?, None)),
+        None => Ok((Session::from_config(scenario(argument, options)?)?, None)),
     }
 }
 
-/// The text of the built-in scenario of this name; nothing for what is no name.
+/// Returns the text of the built-in scenario named `text`, or `None` if `text` does not look like a name. An unknown name is an error.
 fn builtin_text(text: &str) -> Result<Option<&'static str>, Thrown> {
-    let named = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+    let looks_like_name = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
     let found = builtin::SCENARIOS.iter().find(|(key, _)| *key == text).map(|(_, text)| *text);
-    if found.is_some() || !named {
+    if found.is_some() || !looks_like_name {
         return Ok(found);
     }
     let keys: Vec<_> = builtin::SCENARIOS.iter().map(|(key, _)| *key).collect();
@@ -190,7 +189,7 @@ fn builtin_text(text: &str) -> Result<Option<&'static str>, Thrown> {
     Err(ScenarioError::without_position(message).into())
 }
 
-/// A value of an override as the command line takes it: texts are YAML.
+/// Formats an override's value as on the command line, where strings are read as YAML.
 fn yaml(value: &serde_json::Value) -> String {
     value.as_str().map_or_else(|| value.to_string(), str::to_owned)
 }

@@ -1,6 +1,6 @@
 //! Errors: a JavaScript `Error` whose `name` is the kind, with the location where that is known.
 //!
-//! A panic is thrown as well. The program's state lies in ruins then: from that moment on everything refuses to go on.
+//! Panics are thrown too. The module's state is then unreliable, so later calls are refused.
 
 use js_sys::{Error, JsString, Reflect};
 use std::cell::{Cell, RefCell};
@@ -10,7 +10,7 @@ use switchyard::scenario::{Problem, ScenarioError};
 use switchyard::session::Rejected;
 use wasm_bindgen::JsValue;
 
-/// How many of the last calls are told when the program breaks.
+/// Number of recent calls to include in a panic report.
 const CALLS_MAX: usize = 20;
 
 thread_local! {
@@ -27,7 +27,7 @@ extern "C" {
     fn source() -> JsValue;
 }
 
-/// Something that is thrown.
+/// A JavaScript error to throw to the caller.
 pub struct Thrown(Error);
 
 impl From<Thrown> for JsValue {
@@ -37,19 +37,19 @@ impl From<Thrown> for JsValue {
 }
 
 impl Thrown {
-    /// A kind of error, and what is wrong.
+    /// Creates an error whose `name` identifies its kind.
     fn new(name: &str, message: &str) -> Self {
         let error = Error::new(message);
         error.set_name(name);
         Self(error)
     }
 
-    /// An argument is none of those that are taken.
+    /// Creates a `TypeError` for an invalid argument.
     pub fn argument(message: &str) -> Self {
         Self::new("TypeError", message)
     }
 
-    /// The same with another field.
+    /// Adds the property `field` to the error.
     fn with(self, field: &str, value: impl Into<JsValue>) -> Self {
         // Setting a field of an ordinary object does not fail.
         let _ = Reflect::set(&self.0, &JsString::from(field), &value.into());
@@ -85,10 +85,10 @@ impl From<Rejected> for Thrown {
     }
 }
 
-/// Notes that a function was called, as long as nothing is broken. The first call sees to it that panics are thrown and scripts run.
+/// Records `call` for panic reports. The first call also installs the panic hook and the script interpreter.
 ///
 /// # Errors
-/// The program broke before.
+/// Returns an error if the module has panicked before.
 pub fn record_call(call: String) -> Result<(), Thrown> {
     if POISONED.get() {
         return Err(Thrown::new("BrokenError", "the simulation broke before: load the module anew"));
@@ -106,12 +106,12 @@ pub fn record_call(call: String) -> Result<(), Thrown> {
     Ok(())
 }
 
-/// Notes the seed of the scenario that was opened last.
+/// Records the seed of the most recently opened scenario, for panic reports.
 pub fn remember_seed(seed: u64) {
     SEED.set(seed);
 }
 
-/// Throws every panic from here on, with what is needed to see it again.
+/// Installs a panic hook that throws a `BrokenError` with the version, seed and recent calls needed to reproduce the panic.
 fn throw_panics() {
     std::panic::set_hook(Box::new(|info| {
         POISONED.set(true);

@@ -16,23 +16,23 @@ use switchyard::world::World;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// What came of a run.
+/// The result of a run.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Outcome<'a> {
-    /// False when a limit was met before the run came to its end.
+    /// Whether the run has ended. False if a limit was reached first.
     over: bool,
-    /// True when every claim of the scenario is met.
+    /// Whether every expectation of the scenario is met.
     met: bool,
     #[serde(flatten)]
     report: Report<'a>,
-    /// What is left undone, and why.
+    /// The work that is left undone, with the reasons.
     progress: Progress,
     /// The settings that have no effect and the steps that were skipped, each with the reason.
     notes: Vec<Note>,
 }
 
-/// [`Options`] and [`Limits`] in one object. Not flattened: then unknown fields would go unnoticed.
+/// [`Options`] and [`Limits`] in one object. `#[serde(flatten)]` is avoided, because unknown fields would go unnoticed.
 #[derive(Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 struct RunOptions {
@@ -42,13 +42,13 @@ struct RunOptions {
     max_events: Option<u64>,
 }
 
-/// The declarations of what goes in and out here.
+/// Registers this module's output types for `types.d.ts`.
 #[cfg(test)]
 pub fn declare(out: &mut crate::typescript::Declarations) {
     out.declare_output::<Outcome>();
 }
 
-/// The report of a moment.
+/// Returns the `Outcome` for the current state of `world` as a JavaScript object.
 pub fn report(config: &RunConfig, view: &View, world: &World, fingerprint: Fingerprint) -> Result<JsValue, Thrown> {
     world.check_scripts()?;
     let report = Report::new(&config.scenario, view, world, fingerprint);
@@ -57,11 +57,11 @@ pub fn report(config: &RunConfig, view: &View, world: &World, fingerprint: Finge
     to_js(&Outcome { over: view.over, met: report.is_met(), report, progress, notes })
 }
 
-/// Runs a scenario to its end and keeps nothing of its past: several times as fast as a session, for sweeps.
+/// Runs a scenario to its end without keeping its history. This is several times as fast as a session, and suits sweeps.
 ///
-/// Returns what came of it: figures, workers, the scenario's claims, and whether it is over.
+/// Returns the metrics, the workers, the scenario's expectations, and whether the run has ended.
 ///
-/// @throws {ScenarioError} The first thing that is wrong with the scenario.
+/// @throws {ScenarioError} The first problem in the scenario.
 #[wasm_bindgen(unchecked_return_type = "Outcome")]
 pub fn run(
     #[wasm_bindgen(
@@ -85,11 +85,11 @@ pub fn run(
     report(&config, &world.view(), &world, fingerprint)
 }
 
-/// Reads a scenario and checks it.
+/// Parses and validates a scenario.
 ///
-/// Returns it as an object, with everything that it leaves open filled in.
+/// Returns the scenario as an object, with all defaults filled in.
 ///
-/// @throws {ScenarioError} The first thing that is wrong with it.
+/// @throws {ScenarioError} The first problem in the scenario.
 #[wasm_bindgen(unchecked_return_type = "Scenario")]
 pub fn scenario(
     #[wasm_bindgen(
@@ -104,8 +104,7 @@ pub fn scenario(
     to_js(&convert::scenario(&source, &options(&given)?)?)
 }
 
-/// Solves textbook exercises: one answer for each case, in their order. A case that cannot be solved is answered by
-/// `{ error: { path, message } }`, and the others are solved all the same.
+/// Solves textbook exercises, and returns one answer per case, in order. A case that cannot be solved yields `{ error: { path, message } }` and does not affect the others.
 #[wasm_bindgen(unchecked_return_type = "Answer[]")]
 pub fn solve(
     #[wasm_bindgen(unchecked_param_type = "Exercise", param_description = "its kind and its cases")] exercise: JsValue,
@@ -114,12 +113,11 @@ pub fn solve(
     let text = JSON::stringify(&exercise).ok().and_then(|text| text.as_string());
     let text = text.ok_or_else(|| Thrown::argument("an exercise was expected: { kind, cases }"))?;
     let answers = switchyard_solve::solve(&text);
-    // The answers are JSON already; their first line is this exercise's.
+    // The answers are already JSON, and the first line belongs to this exercise.
     JSON::parse(answers.text.lines().next().unwrap_or("[]")).map_err(|_| Thrown::argument("the answers are no JSON"))
 }
 
-/// Breaks the simulation on purpose, so that a page can be tested that has to show it: throws a `BrokenError`, and so does
-/// everything that is called afterwards.
+/// Triggers a panic, to test a page's error handling. Throws a `BrokenError`, as do later calls to the simulation.
 #[wasm_bindgen(js_name = breakOnPurpose)]
 pub fn break_on_purpose() -> Result<(), Thrown> {
     record_call("breakOnPurpose".to_owned())?;

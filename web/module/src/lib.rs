@@ -1,21 +1,18 @@
 //! The simulation as an ES module, for scripts in pages and in Node: scenarios in, plain objects out.
 //!
-//! [`session::Session`] is the core's own session under JavaScript's names; beside it stand functions that need no session.
-//! What the core writes as JSON leaves as the same objects, through serde-wasm-bindgen, with times as numbers of seconds.
-//! What goes wrong is thrown as an `Error` with a place. `types.d.ts` is made from the core's types by a test, and becomes a
-//! part of the declarations that wasm-bindgen writes.
+//! [`session::Session`] wraps the core's session with JavaScript names, and free functions cover what needs no session. Results are converted by serde-wasm-bindgen to the same objects as the core's JSON, with times in seconds. Failures are thrown as an `Error` with a location. A test generates `types.d.ts` from the core's types, and wasm-bindgen includes it in its declarations.
 //!
-//! | module | what it is |
+//! | module | purpose |
 //! | --- | --- |
-//! | [`error`] | what is thrown: scenarios, links and inputs that are wrong, and a simulation that breaks |
-//! | [`convert`] | objects out, and scenarios, times and options in |
+//! | [`error`] | errors for invalid scenarios, links and inputs, and for panics |
+//! | [`convert`] | conversion of results, scenarios, times and options |
 //! | [`session`] | a run that goes forward and back, takes input, and branches |
-//! | [`headless`] | a run to its end, without a past; exercises |
-//! | [`catalogue`] | what there is to choose from: scenarios and policies |
+//! | [`headless`] | complete runs without history; exercises |
+//! | [`catalogue`] | the built-in scenarios and policies |
 //! | [`teaching`] | homework sheets, and the completion codes of a class |
-//! | `typescript` | in tests: the declarations of all that data |
+//! | `typescript` | in tests: the generator of the TypeScript declarations |
 
-// The library under its usual paths.
+// Import the playground's subset of the library under the full library's name.
 extern crate switchyard_playground as switchyard;
 
 pub mod error;
@@ -32,7 +29,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &'static str = include_str!("../types.d.ts");
 
-/// The version of the simulation, such as `0.1.0`. Runs of one version are the same everywhere, to the last bit.
+/// Returns the simulator's version, such as `0.1.0`. Runs of one version are bit-identical on every platform.
 #[wasm_bindgen]
 pub fn version() -> String {
     env!("CARGO_PKG_VERSION").to_owned()

@@ -1,4 +1,4 @@
-//! A run of a scenario, as scripts hold it.
+//! The JavaScript `Session` class: an interactive run of a scenario.
 
 use crate::convert::{self, Limits, Options, input, options, time, to_js};
 use crate::error::{Thrown, record_call};
@@ -24,23 +24,23 @@ pub struct Session {
     departure: Option<String>,
 }
 
-/// A branch of a session: acting in the past opens one, and the old future stays.
+/// A branch of a session's timeline. Acting in the past creates a new branch and preserves the old one.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Branch {
-    /// Its number.
+    /// The branch's number.
     id: u32,
-    /// The name that the user gave it.
+    /// The name that the user gave the branch.
     name: Option<String>,
-    /// The branch that it left; `None` for the first.
+    /// The parent branch, or `None` for the first branch.
     parent: Option<u32>,
-    /// When it left it.
+    /// The time at which the branch left its parent.
     from: Option<Time>,
-    /// How far it has been simulated.
+    /// The time up to which the branch has been simulated.
     known_until: Time,
 }
 
-/// The declarations of what leaves a session.
+/// Registers this module's output types for `types.d.ts`.
 #[cfg(test)]
 pub fn declare(out: &mut crate::typescript::Declarations) {
     out.declare_output::<Branch>();
@@ -48,10 +48,10 @@ pub fn declare(out: &mut crate::typescript::Declarations) {
 
 #[wasm_bindgen]
 impl Session {
-    /// A run at the start of a scenario; with a link, where the link left it.
+    /// Creates a session at the start of a scenario, or at the position recorded in a link.
     ///
-    /// @throws {ScenarioError} The first thing that is wrong with the scenario.
-    /// @throws {LinkError} The link cannot be followed.
+    /// @throws {ScenarioError} The first problem in the scenario.
+    /// @throws {LinkError} The link cannot be opened.
     #[wasm_bindgen(constructor)]
     pub fn new(
         #[wasm_bindgen(
@@ -63,30 +63,30 @@ impl Session {
         given: JsValue,
     ) -> Result<Self, Thrown> {
         record_call("new Session".to_owned())?;
-        let given: Options = options(&given)?;
-        let (inner, departure) = convert::session(&scenario, &given)?;
+        let overrides: Options = options(&given)?;
+        let (inner, departure) = convert::session(&scenario, &overrides)?;
         Ok(Self { inner, departure })
     }
 
-    /// The present moment.
+    /// The current simulated time, in seconds.
     #[wasm_bindgen(getter)]
     pub fn now(&self) -> f64 {
         seconds(self.inner.now())
     }
 
-    /// When the run ends; `Infinity` when the scenario sets no end.
+    /// The time at which the run ends, or `Infinity` if the scenario sets no end.
     #[wasm_bindgen(getter)]
     pub fn until(&self) -> f64 {
         seconds(self.inner.until())
     }
 
-    /// How far this branch has been simulated; never before `now`.
+    /// The time up to which this branch has been simulated, which is never before `now`.
     #[wasm_bindgen(getter, js_name = knownUntil)]
     pub fn known_until(&self) -> f64 {
         seconds(self.inner.known_until())
     }
 
-    /// True when nothing is left to happen.
+    /// Whether the run has no further events.
     #[wasm_bindgen(getter, js_name = isOver)]
     pub fn is_over(&self) -> bool {
         self.inner.is_over()
@@ -98,7 +98,7 @@ impl Session {
         self.inner.world().script_fault().map(ToString::to_string)
     }
 
-    /// How many events have happened: the number of the next one.
+    /// The number of events so far, which is also the sequence number of the next one.
     #[wasm_bindgen(getter)]
     pub fn events(&self) -> f64 {
         self.next() as f64
@@ -110,15 +110,15 @@ impl Session {
         self.inner.fingerprint().to_string()
     }
 
-    /// For a link to a run that comes to something else with this version: how far it is the same.
+    /// A message about where the run diverges, if it was opened from a link and differs in this version.
     #[wasm_bindgen(getter)]
     pub fn departure(&self) -> Option<String> {
         self.departure.clone()
     }
 
-    /// Goes on to the next event. Several that follow from each other at once happen together.
+    /// Advances to the next event. Events that immediately cause one another happen in the same step.
     ///
-    /// Returns the events that happened; none when nothing is left.
+    /// Returns the events that happened, or an empty array if none are left.
     #[wasm_bindgen(unchecked_return_type = "TraceEvent[]")]
     pub fn step(&mut self) -> Result<Array, Thrown> {
         record_call("step".to_owned())?;
@@ -127,9 +127,9 @@ impl Session {
         self.events_between(before, self.next())
     }
 
-    /// Goes back to just before the last event that happened, and those that happened together with it.
+    /// Rewinds to just before the last event and any that happened in the same step.
     ///
-    /// Returns the events that have not happened yet now; none at the start.
+    /// Returns the events that were undone, or an empty array at the start.
     #[wasm_bindgen(js_name = stepBack, unchecked_return_type = "TraceEvent[]")]
     pub fn step_back(&mut self) -> Result<Array, Thrown> {
         record_call("stepBack".to_owned())?;
@@ -138,9 +138,9 @@ impl Session {
         self.events_between(self.next(), before)
     }
 
-    /// Goes to a moment, forward or back: afterwards everything due until and at that moment has happened.
+    /// Seeks forward or back to the time `to`. Afterwards every event due at or before that time has happened.
     ///
-    /// Returns true when it arrived, and false when a limit was met first.
+    /// Returns true if the time was reached, and false if a limit was hit first.
     pub fn seek(
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "Time", param_description = "the moment")] to: JsValue,
@@ -155,7 +155,7 @@ impl Session {
 
     /// Goes to the end of the run. A run without an end stops at the limit.
     ///
-    /// Returns what came of it: figures, workers, the scenario's claims, and whether it is over.
+    /// Returns the metrics, the workers, the scenario's expectations, and whether the run has ended.
     #[wasm_bindgen(unchecked_return_type = "Outcome")]
     pub fn run(
         &mut self,
@@ -168,13 +168,12 @@ impl Session {
         self.report()
     }
 
-    /// Does something, such as `"crash: w1"` or `{ crash: "leader" }`, at the next microsecond. In the past of a branch this
-    /// opens a new branch and goes there.
+    /// Applies an input, such as `"crash: w1"` or `{ crash: "leader" }`, at the next microsecond. Acting in the past creates a new branch and switches to it.
     ///
-    /// Returns the events that came of it at once.
+    /// Returns the events that the input caused immediately.
     ///
-    /// @throws {ScenarioError} It is not as inputs are.
-    /// @throws {RejectedError} It cannot be done now; nothing has changed.
+    /// @throws {ScenarioError} The input is malformed.
+    /// @throws {RejectedError} The input cannot be applied now; nothing has changed.
     #[wasm_bindgen(unchecked_return_type = "TraceEvent[]")]
     pub fn act(
         &mut self,
@@ -186,14 +185,14 @@ impl Session {
         self.events_between(first.0, self.next())
     }
 
-    /// The present moment as a reader sees it: who leads, what runs and waits where, messages on their way, figures.
+    /// Returns the current state: the leader, the running and waiting tasks, the messages in flight, and the metrics.
     #[wasm_bindgen(unchecked_return_type = "View")]
     pub fn view(&self) -> Result<JsValue, Thrown> {
         record_call("view".to_owned())?;
         to_js(&self.inner.view())
     }
 
-    /// What has happened in this branch until now, oldest first. Of long runs the newest 200,000 events are kept.
+    /// Returns this branch's events up to now, oldest first. Long runs retain the newest 200,000 events.
     #[wasm_bindgen(unchecked_return_type = "TraceEvent[]")]
     pub fn trace(
         &self,
@@ -208,14 +207,14 @@ impl Session {
         self.events_between(since.unwrap_or_default() as u64, self.next())
     }
 
-    /// The bars of the Gantt chart of this branch, in the order of their start, its known future included.
+    /// Returns the bars of this branch's Gantt chart, ordered by start time, including those already simulated beyond `now`.
     #[wasm_bindgen(unchecked_return_type = "Span[]")]
     pub fn spans(&self) -> Result<JsValue, Thrown> {
         record_call("spans".to_owned())?;
         to_js(&self.inner.spans())
     }
 
-    /// Figures and claims as of now.
+    /// Returns the metrics and expectations as of now.
     #[wasm_bindgen(unchecked_return_type = "Outcome")]
     pub fn report(&self) -> Result<JsValue, Thrown> {
         record_call("report".to_owned())?;
@@ -224,7 +223,7 @@ impl Session {
         report(&self.inner.to_config(), &view, self.inner.world(), fingerprint)
     }
 
-    /// Everything known of a task; `undefined` when there is none of this number, or it ended long ago.
+    /// Returns the details of a task, or `undefined` if it does not exist or ended long ago.
     #[wasm_bindgen(unchecked_return_type = "TaskDetail | undefined")]
     pub fn task(
         &self,
@@ -234,8 +233,7 @@ impl Session {
         self.inner.task(TaskId(id)).map_or(Ok(JsValue::UNDEFINED), |task| to_js(&task))
     }
 
-    /// Why an event happened: the thread of causes back to the workload, to an input, or to the start; `undefined` when the
-    /// event is not known.
+    /// Returns an event's chain of causes back to the workload, an input or the start, or `undefined` if the event is unknown.
     #[wasm_bindgen(unchecked_return_type = "Chain | undefined")]
     pub fn why(
         &self,
@@ -245,8 +243,7 @@ impl Session {
         causality::chain(&self.inner, Seq(event as u64)).map_or(Ok(JsValue::UNDEFINED), |chain| to_js(&chain))
     }
 
-    /// How the kube-scheduler's rules came to place something where they did, by the event that told so; `undefined` for
-    /// other events.
+    /// Returns how the kube-scheduler's rules reached the placement that `event` reports, or `undefined` for other events.
     #[wasm_bindgen(unchecked_return_type = "FunnelView | undefined")]
     pub fn funnel(
         &self,
@@ -256,27 +253,27 @@ impl Session {
         self.inner.funnel(Seq(event as u64)).map_or(Ok(JsValue::UNDEFINED), |funnel| to_js(&funnel))
     }
 
-    /// The scenario with everything done by hand in this branch written into its script: a new session of it is the same run.
+    /// Returns the scenario with this branch's manual inputs added to its script, so that a new session reproduces the run.
     #[wasm_bindgen(unchecked_return_type = "Scenario")]
     pub fn scenario(&self) -> Result<JsValue, Thrown> {
         record_call("scenario".to_owned())?;
         to_js(&self.inner.to_config())
     }
 
-    /// The same as YAML, as people write it.
+    /// Returns the result of `scenario()` as human-readable YAML.
     pub fn yaml(&self) -> Result<String, Thrown> {
         record_call("yaml".to_owned())?;
         Ok(self.inner.to_config().to_yaml())
     }
 
-    /// What was done by hand in this branch, in order.
+    /// Returns this branch's manual inputs, in order.
     #[wasm_bindgen(unchecked_return_type = "Step[]")]
     pub fn inputs(&self) -> Result<JsValue, Thrown> {
         record_call("inputs".to_owned())?;
         to_js(&self.inner.inputs())
     }
 
-    /// The text of a link to this moment with all branches: what stands after `#` in the playground's address.
+    /// Returns a link to the current time with all branches, as the part after `#` in the playground's URL.
     pub fn link(&self) -> Result<String, Thrown> {
         record_call("link".to_owned())?;
         Ok(RunLink::of(&self.inner).encode())
@@ -288,7 +285,7 @@ impl Session {
         self.inner.branch().0
     }
 
-    /// All branches, oldest first; 16 at most.
+    /// Returns all branches, oldest first. There are at most 16.
     #[wasm_bindgen(unchecked_return_type = "Branch[]")]
     pub fn branches(&self) -> Result<JsValue, Thrown> {
         record_call("branches".to_owned())?;
@@ -302,14 +299,13 @@ impl Session {
         to_js(&self.inner.branches().into_iter().map(branch).collect::<Vec<_>>())
     }
 
-    /// Opens a branch at this moment, goes there, and returns its number.
+    /// Creates a branch at the current time, switches to it, and returns its number.
     pub fn fork(&mut self) -> Result<u32, Thrown> {
         record_call("fork".to_owned())?;
         Ok(self.inner.fork().0)
     }
 
-    /// Goes to another branch, to the same moment if that is known there, else as far as it is known. False when there is no
-    /// such branch.
+    /// Switches to `branch`, at the current time or, if earlier, at the end of its simulated part. Returns false if there is no such branch.
     #[wasm_bindgen(js_name = switchTo)]
     pub fn switch_to(&mut self, #[wasm_bindgen(param_description = "its number")] branch: u32) -> Result<bool, Thrown> {
         record_call(format!("switchTo {branch}"))?;
@@ -328,15 +324,15 @@ impl Session {
         limits.run_within(before, |steps| (self.inner.advance(to, steps), self.next()))
     }
 
-    /// These events, as far as they are kept.
+    /// Returns the retained events with sequence numbers in `since..until`.
     fn events_between(&self, since: u64, until: u64) -> Result<Array, Thrown> {
         let trace = self.inner.trace();
-        let told = Array::new();
+        let events = Array::new();
         for event in trace.since(Seq(since)).take_while(|event| event.seq.0 < until) {
             let candidates: Vec<_> = trace.candidates(event.seq).copied().collect();
-            told.push(&to_js(&Line { event, candidates: &candidates })?);
+            events.push(&to_js(&Line { event, candidates: &candidates })?);
         }
-        Ok(told)
+        Ok(events)
     }
 }
 

@@ -14,15 +14,15 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 struct HomeworkPages {
-    /// One for each student.
+    /// One problem sheet per student.
     sheets: Vec<Markup>,
-    /// The answers and their working, in the same order.
+    /// The worked answers, in the same order as `sheets`.
     answers: Vec<Markup>,
-    /// The guesses and omissions in reading the table, in English.
+    /// Notes in English on what was guessed or omitted while parsing the job table.
     notes: Vec<String>,
 }
 
-/// What a class handed in.
+/// The submissions of a class, and the options for checking them.
 #[derive(Default, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(default, deny_unknown_fields)]
@@ -39,13 +39,13 @@ struct ClassOptions {
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 struct ClassReport<'a> {
-    /// In the order of the text.
+    /// The checked entries, in the order of the submitted text.
     entries: &'a [ClassEntry],
     /// The counts in one sentence.
     summary: String,
     /// The guesses about sheets, rows and ids that the teacher should check.
     notes: &'a [String],
-    /// The notes and the entries for a page.
+    /// The notes and the entries as markup for a page.
     table: Markup,
     /// CSV with a row for each entry.
     csv: String,
@@ -53,7 +53,7 @@ struct ClassReport<'a> {
     gradebook: String,
 }
 
-/// The declarations of what goes in and out here.
+/// Registers this module's input and output types for `types.d.ts`.
 #[cfg(test)]
 pub fn declare(out: &mut crate::typescript::Declarations) {
     out.declare_input::<HomeworkOptions>();
@@ -62,9 +62,9 @@ pub fn declare(out: &mut crate::typescript::Declarations) {
     out.declare_output::<ClassReport>();
 }
 
-/// Makes a sheet with other numbers of the same difficulty for each student, and its worked answers.
+/// Generates a sheet and worked answers for each student, with different numbers of the same difficulty.
 ///
-/// @throws {TypeError} What is wrong with the table or the options.
+/// @throws {TypeError} The table or the options are invalid.
 #[wasm_bindgen(unchecked_return_type = "HomeworkPages")]
 pub fn homework(
     #[wasm_bindgen(
@@ -92,11 +92,11 @@ pub fn grade_class(
     record_call("gradeClass".to_owned())?;
     let ClassOptions { text, exercises, lang } = options(&given)?;
     let read = |(text, number): (&String, usize)| {
-        let place = lang.pick(format!("exercise {number}: "), format!("第 {number} 个练习："));
-        Assignment::parse(text).map_err(|error| Thrown::argument(&(place + &error)))
+        let prefix = lang.pick(format!("exercise {number}: "), format!("第 {number} 个练习："));
+        Assignment::parse(text).map_err(|error| Thrown::argument(&(prefix + &error)))
     };
-    let own = exercises.iter().zip(1..).map(read).collect::<Result<Vec<_>, _>>()?;
-    let class = Class::new(&text, &own, lang).map_err(|error| Thrown::argument(&error))?;
+    let assignments = exercises.iter().zip(1..).map(read).collect::<Result<Vec<_>, _>>()?;
+    let class = Class::new(&text, &assignments, lang).map_err(|error| Thrown::argument(&error))?;
     let summary = class.summary();
     let table = class.table();
     to_js(&ClassReport {

@@ -1,8 +1,6 @@
-//! The TypeScript declarations of everything that goes in and out, made from the JSON Schemas of the types.
+//! Generates the TypeScript declarations of all input and output types from their JSON Schemas.
 //!
-//! A schema knows what a reader of JSON may rely on and what a writer may leave out: what leaves the program is declared by the
-//! first, what goes in by the second. It has the doc comments, and policies have their parameters in it, out of the tables.
-//! `BLESS=1 cargo test -p switchyard-module` writes `types.d.ts` anew; then the difference is to be read.
+//! Outputs use the serialisation schema, which lists the fields that are always present. Inputs use the deserialisation schema, which lists those that may be omitted. The schemas include doc comments and the policies' parameters. `BLESS=1 cargo test -p switchyard-module` regenerates `types.d.ts`; review the diff afterwards.
 
 use crate::convert::{Limits, Options};
 use schemars::JsonSchema;
@@ -16,16 +14,16 @@ use switchyard::scenario::{Input, RunConfig, Step};
 use switchyard::trace::CANDIDATES;
 use switchyard::view::{FunnelView, LATENCY_BUCKETS, SERIES_BUCKETS, SHOWN, Span, TaskDetail, View};
 
-/// What cannot be said by a type of the core.
+/// Handwritten declarations that cannot be derived from the core's types.
 const HEAD: &str = include_str!("typescript/head.d.ts");
 
-/// Types that are another thing on the way out than on the way in, by the names that they get there.
+/// Types whose output form differs from their input form, each with the name of the output form.
 const OUTPUT_NAMES: [(&str, &str); 3] = [("Time", "Seconds"), ("Duration", "Seconds"), ("Bounds", "ClaimBounds")];
 
 /// Types that are written by hand, in [`HEAD`].
 const BY_HAND: [&str; 3] = ["Seconds", "Time", "Duration"];
 
-/// Constants that are told by their values.
+/// Constants whose doc links are replaced by their values.
 const VALUES: [(&str, usize); 5] = [
     ("SHOWN", SHOWN),
     ("LOG_SHOWN", LOG_SHOWN),
@@ -34,56 +32,56 @@ const VALUES: [(&str, usize); 5] = [
     ("LATENCY_BUCKETS", LATENCY_BUCKETS),
 ];
 
-/// The longest line that a type may stand in.
+/// The maximum length of an object type on one line, and of a comment line.
 const WIDTH: usize = 100;
 
-/// Types on their way out and in.
+/// The collected schemas of the output and input types.
 pub struct Declarations {
-    out: SchemaGenerator,
-    into: SchemaGenerator,
+    /*>>outputs*/ out: SchemaGenerator,
+    /*>>inputs*/ into: SchemaGenerator,
 }
 
 impl Declarations {
-    /// Declares a type that leaves the program.
+    /// Declares a type that the module returns.
     pub fn declare_output<T: JsonSchema>(&mut self) {
         self.out.subschema_for::<T>();
     }
 
-    /// Declares a type that goes in.
+    /// Declares a type that the module accepts.
     pub fn declare_input<T: JsonSchema>(&mut self) {
         self.into.subschema_for::<T>();
     }
 
-    /// All of them, in the order of their names.
+    /// Returns the text of all declarations, sorted by name.
     fn text(mut self) -> String {
-        let mut all = BTreeMap::new();
+        let mut by_name = BTreeMap::new();
         for (name, schema) in self.into.take_definitions(true) {
-            all.insert(type_name(&name, false), declaration(&name, &schema, false));
+            by_name.insert(type_name(&name, false), declaration(&name, &schema, false));
         }
         for (name, schema) in self.out.take_definitions(true) {
             let title = type_name(&name, true);
             let declared = declaration(&name, &schema, true);
-            let known = all.insert(title.clone(), declared.clone());
+            let existing = by_name.insert(title.clone(), declared.clone());
             let by_hand = BY_HAND.contains(&&*title);
-            assert!(by_hand || known.is_none_or(|known| known == declared), "{title} is another thing out than in");
+            assert!(by_hand || existing.is_none_or(|existing| existing == declared), "{title} is another thing out than in");
         }
-        for name in all.keys() {
+        for name in by_name.keys() {
             assert!(!name.ends_with(|c: char| c.is_ascii_digit()), "two types have the name of {name}: rename one");
         }
-        all.retain(|name, _| !BY_HAND.contains(&&**name));
+        by_name.retain(|name, _| !BY_HAND.contains(&&**name));
         let kinds: Vec<_> = switchyard_solve::kinds().map(|kind| format!("{kind:?}")).collect();
         let head = HEAD.replace("KINDS", &kinds.join(" | "));
-        all.into_values().fold(head, |text, declared| format!("{text}\n{declared}"))
+        by_name.into_values().fold(head, |text, declared| format!("{text}\n{declared}"))
     }
 }
 
-/// The name of a type: `queue_policy` becomes `QueuePolicy`.
-fn type_name(name: &str, out: bool) -> String {
-    if let Some((_, other)) = OUTPUT_NAMES.iter().find(|(known, _)| out && *known == name) {
+/// Returns a schema's TypeScript name: `queue_policy` becomes `QueuePolicy`.
+fn type_name(name: &str, is_output: bool) -> String {
+    if let Some((_, other)) = OUTPUT_NAMES.iter().find(|(candidate, _)| is_output && *candidate == name) {
         return (*other).to_owned();
     }
     let words = name.split('_').map(|word| word.chars().enumerate());
-    words.flat_map(|word| word.map(|(place, c)| if place == 0 { c.to_ascii_uppercase() } else { c })).collect()
+    words.flat_map(|word| word.map(|(index, c)| if index == 0 { c.to_ascii_uppercase() } else { c })).collect()
 }
 
 fn declaration(name: &str, schema: &Value, is_output: bool) -> String {
@@ -100,7 +98,7 @@ fn is_interface(schema: &Map<String, Value>) -> bool {
     schema.contains_key("properties") && !["oneOf", "anyOf", "allOf"].iter().any(|key| schema.contains_key(*key))
 }
 
-/// A description as a comment; nothing without one.
+/// Formats the schema's description as a JSDoc comment, or returns an empty string if it has none.
 fn doc(schema: &Value, indent: &str) -> String {
     let Some(text) = schema.get("description").and_then(Value::as_str) else { return String::new() };
     let text = strip_doc_links(text);
@@ -128,7 +126,7 @@ fn wrap(line: &str, width: usize) -> Vec<String> {
     lines
 }
 
-/// Links to other items become their names, and those to constants their values.
+/// Replaces rustdoc links with the items' names, or with the values of known constants.
 fn strip_doc_links(text: &str) -> String {
     let mut parts = text.split("[`");
     let mut plain = parts.next().unwrap_or_default().to_owned();
@@ -148,17 +146,17 @@ struct Writer {
 }
 
 impl Writer {
-    /// A union with one line for each way when these have words of their own or are many.
+    /// Formats a type alias's body. A union gets one line per alternative if any is documented or there are more than three.
     fn variants(&self, schema: &Value) -> String {
-        let ways = ["oneOf", "anyOf"].iter().find_map(|key| schema.get(key)?.as_array());
-        let alone = schema.get("properties").is_none();
-        match ways.filter(|ways| alone && (ways.iter().any(|way| way.get("description").is_some()) || ways.len() > 3)) {
-            Some(ways) => ways.iter().map(|way| format!("\n{}  | {}", doc(way, "  "), self.ty(way, "  "))).collect(),
+        let alternatives = ["oneOf", "anyOf"].iter().find_map(|key| schema.get(key)?.as_array());
+        let has_no_properties = schema.get("properties").is_none();
+        match alternatives.filter(|alternatives| has_no_properties && (alternatives.iter().any(|alternative| alternative.get("description").is_some()) || alternatives.len() > 3)) {
+            Some(alternatives) => alternatives.iter().map(|alternative| format!("\n{}  | {}", doc(alternative, "  "), self.ty(alternative, "  "))).collect(),
             None => format!(" {}", self.ty(schema, "")),
         }
     }
 
-    /// A type; `indent` is where its line begins.
+    /// Formats `schema` as a TypeScript type. `indent` is the indentation of the current line.
     fn ty(&self, schema: &Value, indent: &str) -> String {
         let Some(object) = schema.as_object() else { return "unknown".to_owned() };
         let mut parts = Vec::new();
@@ -174,21 +172,21 @@ impl Writer {
             parts.push(union(kinds.iter().map(|kind| self.of_kind(kind.as_str().unwrap_or_default(), object, indent))));
         }
         for key in ["oneOf", "anyOf"] {
-            if let Some(ways) = object.get(key).and_then(Value::as_array) {
-                parts.push(union(ways.iter().map(|way| self.ty(way, indent))));
+            if let Some(alternatives) = object.get(key).and_then(Value::as_array) {
+                parts.push(union(alternatives.iter().map(|alternative| self.ty(alternative, indent))));
             }
         }
-        if let Some(all) = object.get("allOf").and_then(Value::as_array) {
-            parts.extend(all.iter().map(|part| self.ty(part, indent)));
+        if let Some(subschemas) = object.get("allOf").and_then(Value::as_array) {
+            parts.extend(subschemas.iter().map(|part| self.ty(part, indent)));
         }
         match &*parts {
             [] => "unknown".to_owned(),
-            [one] => one.clone(),
+            [single] => single.clone(),
             parts => parts.iter().map(|part| parenthesise(part)).collect::<Vec<_>>().join(" & "),
         }
     }
 
-    fn of_kind(&self, kind: &str, schema: &Map<String, Value>, indent: &str) -> String {
+    /*>>json_type*/ fn of_kind(&self, kind: &str, schema: &Map<String, Value>, indent: &str) -> String {
         match kind {
             "array" => self.array(schema, indent),
             "object" if schema.contains_key("properties") => self.fields(schema, indent),
@@ -208,40 +206,40 @@ impl Writer {
             return format!("[{}]", items.join(", "));
         }
         let item = schema.get("items").map_or_else(|| "unknown".to_owned(), |item| self.ty(item, indent));
-        let length = schema.get("maxItems").filter(|most| schema.get("minItems") == Some(most)).and_then(Value::as_u64);
+        let length = schema.get("maxItems").filter(|max| schema.get("minItems") == Some(max)).and_then(Value::as_u64);
         match length {
             Some(length) => format!("[{}]", vec![item; length as usize].join(", ")),
             None => format!("{}[]", parenthesise(&item)),
         }
     }
 
-    /// The fields of an object, in one line where they fit and need no comment.
+    /// Formats an object's fields, on one line if they fit and have no comments.
     fn fields(&self, schema: &Map<String, Value>, indent: &str) -> String {
         let properties = schema.get("properties").and_then(Value::as_object).expect("the caller has looked");
         if properties.is_empty() {
             return "Record<string, never>".to_owned();
         }
         let required = schema.get("required").and_then(Value::as_array);
-        let deeper = format!("{indent}  ");
+        let field_indent = format!("{indent}  ");
         let field = |(name, schema): (&String, &Value)| {
-            let must = required.is_some_and(|required| required.iter().any(|known| known == name));
-            format!("{}{}: {}", key(name), if must { "" } else { "?" }, self.ty(schema, &deeper))
+            let is_required = required.is_some_and(|required| required.iter().any(|candidate| candidate == name));
+            format!("{}{}: {}", key(name), if is_required { "" } else { "?" }, self.ty(schema, &field_indent))
         };
-        let bare = properties.values().all(|schema| schema.get("description").is_none());
+        let is_undocumented = properties.values().all(|schema| schema.get("description").is_none());
         let line = format!("{{ {} }}", properties.iter().map(field).collect::<Vec<_>>().join("; "));
-        if bare && !indent.is_empty() && line.len() <= WIDTH && !line.contains('\n') {
+        if is_undocumented && !indent.is_empty() && line.len() <= WIDTH && !line.contains('\n') {
             return line;
         }
-        let fields = properties.iter().map(|pair| format!("{}{deeper}{};\n", doc(pair.1, &deeper), field(pair)));
+        let fields = properties.iter().map(|pair| format!("{}{field_indent}{};\n", doc(pair.1, &field_indent), field(pair)));
         format!("{{\n{}{indent}}}", fields.collect::<String>())
     }
 }
 
-fn union(ways: impl Iterator<Item = String>) -> String {
+fn union(alternatives: impl Iterator<Item = String>) -> String {
     let mut seen = Vec::new();
-    for way in ways {
-        if !seen.contains(&way) {
-            seen.push(way);
+    for alternative in alternatives {
+        if !seen.contains(&alternative) {
+            seen.push(alternative);
         }
     }
     seen.join(" | ")
@@ -257,7 +255,7 @@ fn key(name: &str) -> String {
 }
 
 #[test]
-fn the_declarations_are_those_of_the_types() {
+fn typescript_declarations_are_up_to_date() {
     let mut declarations = Declarations {
         out: SchemaSettings::draft2020_12().for_serialize().into_generator(),
         into: SchemaSettings::draft2020_12().for_deserialize().into_generator(),
@@ -277,15 +275,15 @@ fn the_declarations_are_those_of_the_types() {
     crate::headless::declare(&mut declarations);
     crate::catalogue::declare(&mut declarations);
     crate::teaching::declare(&mut declarations);
-    let made = declarations.text();
+    let generated = declarations.text();
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/types.d.ts");
     if std::env::var_os("BLESS").is_some() {
-        std::fs::write(file, &made).expect("it can be written");
+        std::fs::write(file, &generated).expect("it can be written");
     }
-    let kept = std::fs::read_to_string(file).expect("it is there");
-    let differs = made.lines().zip(kept.lines()).find(|(made, kept)| made != kept);
+    let stored = std::fs::read_to_string(file).expect("it is there");
+    let differs = generated.lines().zip(stored.lines()).find(|(generated, stored)| generated != stored);
     assert!(
-        made == kept,
+        generated == stored,
         "types.d.ts is out of date; the first line that differs: {differs:?}; BLESS=1 writes it anew"
     );
 }
