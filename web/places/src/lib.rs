@@ -1,6 +1,6 @@
-//! The places of the site. The playground, the laboratory and the written pages all make their [`header`] from this table.
+//! The sections of the site. The playground, the laboratory and the static pages all build their [`header`] from this table.
 //!
-//! This crate must not know the simulation or the browser. Its styles and scripts are in `static/header/`.
+//! The crate must not depend on the simulator or on browser APIs. Its styles and scripts are in `static/header/`.
 
 pub mod header;
 mod node;
@@ -10,15 +10,15 @@ pub use node::Node;
 
 use switchyard_diagram::Language;
 
-/// A part of the site that the header leads to.
+/// A section of the site that the header links to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Place {
-    /// Where a scenario runs.
+/*>>SiteSection*/ pub enum Place {
+    /// The playground, which runs scenarios.
     Playground,
     /// The gallery of scenarios and experiments.
     Scenarios,
-    /// Where histories are checked and counterexamples hunted.
+    /// The laboratory, which checks histories and searches for counterexamples.
     Laboratory,
     /// The course.
     Lessons,
@@ -31,7 +31,7 @@ pub enum Place {
 }
 
 impl Place {
-    /// In the order of the header.
+    /// All sections, in the order of the header.
     pub const ALL: [Self; 7] = [
         Self::Playground,
         Self::Scenarios,
@@ -42,7 +42,7 @@ impl Place {
         Self::Guide,
     ];
 
-    /// Its folder, and its name in English and in Chinese.
+    /// Returns the section's folder, English name and Chinese name.
     const fn folder_and_names(self) -> [&'static str; 3] {
         match self {
             Self::Playground => ["play", "Playground", "演练场"],
@@ -55,18 +55,19 @@ impl Place {
         }
     }
 
-    /// Its folder in the site.
+    /// Returns the section's folder in the site.
     pub const fn folder(self) -> &'static str {
-        self.folder_and_names()[0]
+        let [folder, ..] = self.folder_and_names();
+folder
     }
 
-    /// What it is called.
+    /// Returns the section's display name.
     pub fn name(self, language: Language) -> &'static str {
         let [_, english, chinese] = self.folder_and_names();
         language.pick(english, chinese)
     }
 
-    /// Its address from the root of the site. A program has one page for both languages.
+    /// Returns the section's URL relative to the site's root. The two applications have one page for both languages.
     pub fn address(self, language: Language) -> String {
         let page = match self {
             Self::Playground | Self::Laboratory => "/",

@@ -1,5 +1,4 @@
-//! A tree of elements that is written as HTML for the written pages, and becomes virtual DOM for the programs, which never
-//! parse markup.
+//! An element tree that is written as HTML for the static pages, and converted to virtual DOM for the applications, which never parse markup.
 
 use std::fmt;
 use switchyard_diagram::escaped;
@@ -23,7 +22,7 @@ impl Node {
         Self { text, ..Self::new(tag, attributes, Vec::new()) }
     }
 
-    /// As Yew draws it.
+    /// Converts the tree to Yew's virtual DOM.
     #[cfg(feature = "yew")]
     pub fn view(self) -> yew::Html {
         let mut tag = yew::virtual_dom::VTag::new(self.tag);

@@ -1,6 +1,6 @@
-//! Which of the two programs reads a file, told from its first lines: neither program has the other's parsers.
+//! Decides from a file's first lines whether the playground or the laboratory should open it, since neither has the other's parsers.
 //!
-//! A file that no rule claims stays where it was dropped, and gets that program's error.
+//! A file that matches no rule stays on the page where it was dropped, which reports any error.
 
 use crate::Place;
 
@@ -10,25 +10,25 @@ const EXPERIMENT: [&str; 4] = ["store", "schedule", "model", "threat"];
 const SCENARIO: [&str; 3] = ["nodes", "workload", "control"];
 /// The top-level keys of Kubernetes objects and of Compose files.
 const DEPLOYMENT: [&str; 2] = ["apiVersion", "services"];
-/// What Jepsen, Elle, porcupine, ShiViz, OpenTelemetry, Jaeger and `switchyard test` write, without white space.
+/// Markers, without whitespace, of the files that Jepsen, Elle, porcupine, ShiViz, OpenTelemetry, Jaeger and `switchyard test` write.
 const RECORDED: [&str; 6] =
     ["{\"switchyard_recording\":", ":invoke", "\"type\":\"invoke\"", "(?<clock>", "\"resourceSpans\":", "\"traceID\":"];
-/// The same for `kubectl -o json` and WfCommons.
+/// Markers, without whitespace, of the output of `kubectl -o json` and WfCommons.
 const WORKLOAD: [&str; 2] = ["\"apiVersion\":", "\"workflow\":"];
 
 impl Place {
-    /// The only program that reads a file of this name and beginning; `None` where both do, or neither is known to.
+    /// Returns the application that reads a file with this `name` and these first bytes, or `None` if both do or the format is unknown.
     pub fn for_file(name: &str, head: &[u8]) -> Option<Self> {
         if head.starts_with(b"\x1f\x8b") || head.starts_with(b"SQLite format 3") {
             return Some(Self::Playground);
         }
-        // Without the other bytes, a byte order mark is gone and UTF-16 reads like ASCII.
+        // Dropping NUL and non-ASCII bytes removes a byte order mark and makes UTF-16 read like ASCII.
         let text: String = head.iter().filter(|byte| (1..128).contains(*byte)).map(|byte| char::from(*byte)).collect();
         let lines = || text.lines().filter(|line| !line.trim().is_empty() && !line.starts_with('#'));
         let has_key =
             |keys: &[&str]| lines().any(|line| line.split_once(':').is_some_and(|(key, _)| keys.contains(&key)));
-        let tight: String = lines().flat_map(str::split_whitespace).collect();
-        let has = |marks: &[&str]| marks.iter().any(|mark| tight.contains(mark));
+        let compact: String = lines().flat_map(str::split_whitespace).collect();
+        let has = |markers: &[&str]| markers.iter().any(|marker| compact.contains(marker));
         let first = lines().next()?.to_ascii_lowercase();
         if has_key(&EXPERIMENT) {
             Some(Self::Laboratory)
@@ -46,13 +46,13 @@ impl Place {
     }
 }
 
-/// Whether a line is `host {"host":1}`, as ShiViz reads it.
+/// Returns whether `line` has ShiViz's form `host {"host":1}`.
 fn has_vector_clock(line: &str) -> bool {
     line.split_once(" {").is_some_and(|(host, clock)| clock.contains(&format!("\"{host}\":")))
 }
 
-/// The program for a table with this header row.
-fn of_table(header: &str) -> Option<Place> {
+/// Returns the application for a table with this header row.
+/*>>section_for_table*/ fn of_table(header: &str) -> Option<Place> {
     let has =
         |names: &[&str]| header.split([',', ';', '\t']).any(|cell| names.contains(&cell.trim_matches([' ', '"'])));
     if has(&["client", "process", "thread", "session"]) && has(&["operation", "op", "f", "action"]) {
@@ -100,7 +100,7 @@ mod tests {
     }
 
     #[test]
-    fn scenarios_and_unknown_files_stay() {
+    fn scenarios_and_unknown_files_are_not_handed_over() {
         for text in
             ["version: 1\nsummary: the :invoke of a digraph\nnodes: []\nservices: []", "{\"nodes\": [", "", "a,b"]
         {
