@@ -11,7 +11,7 @@ thread_local! {
     static MESSAGE: RefCell<Vec<u8>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Makes room for a request, and returns its address.
+/// Allocates a request buffer of `length` bytes, and returns its address.
 #[unsafe(no_mangle)]
 pub extern "C" fn reserve(length: usize) -> *mut u8 {
     MESSAGE.with_borrow_mut(|message| {
@@ -30,7 +30,7 @@ pub extern "C" fn serve() -> usize {
     })
 }
 
-/// The address of the reply.
+/// Returns the address of the reply.
 #[unsafe(no_mangle)]
 pub extern "C" fn reply() -> *const u8 {
     MESSAGE.with_borrow(|message| message.as_ptr())
