@@ -1,5 +1,4 @@
-//! LZMA2 for the site's large programs. It is a quarter smaller than gzip, the only format that every static host sends and
-//! every browser unpacks.
+//! LZMA2 compression for the site's large wasm programs. The result is a quarter smaller than with gzip, the only format that every static host and browser supports.
 //!
 //! The bundler calls [`pack`]. In wasm this crate is the decoder of `static/loader/download.js`, and imports nothing.
 
@@ -7,17 +6,17 @@ use std::io::{self, Write as _};
 
 use lzma_rust2::{Action, Lzma2Options, Lzma2Stream, Lzma2Writer};
 
-/// Larger than any program, so a match may reach back to its beginning.
+/// The dictionary size in bytes. It exceeds every program's size, so a match can reach back to the start.
 const DICTIONARY: u32 = 8 << 20;
 
-/// A raw LZMA2 stream.
+/// Compresses `content` into a raw LZMA2 stream.
 ///
 /// # Errors
-/// When the encoder refuses its options.
+/// Returns an error if the encoder rejects its options.
 pub fn pack(content: &[u8]) -> io::Result<Vec<u8>> {
     let mut options = Lzma2Options::with_preset(6);
     options.lzma_options.dict_size = DICTIONARY;
-    // Wasm has no alignment.
+    // Use no position bits, because wasm code is not aligned.
     options.lzma_options.pb = 0;
     let mut writer = Lzma2Writer::new(Vec::new(), options);
     writer.write_all(content)?;
@@ -34,10 +33,10 @@ impl Default for Unpacker {
 }
 
 impl Unpacker {
-    /// What the next piece of the stream stands for.
+    /// Decompresses the next `piece` of the stream, and returns the bytes that it yields.
     ///
     /// # Errors
-    /// When it is not LZMA2.
+    /// Returns an error if the stream is not valid LZMA2.
     pub fn unpack(&mut self, mut piece: &[u8]) -> io::Result<Vec<u8>> {
         let mut content = Vec::new();
         let mut buffer = vec![0; 1 << 16];
@@ -70,7 +69,7 @@ mod exports {
         })
     }
 
-    /// The length of the result; negative for a stream that is not LZMA2.
+    /// Decompresses the buffer and returns the result's length, or -1 if the stream is not valid LZMA2.
     #[unsafe(no_mangle)]
     extern "C" fn unpack() -> isize {
         STATE.with_borrow_mut(|(unpacker, buffer)| {
@@ -92,7 +91,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn pieces_of_any_length_give_the_content_back() -> io::Result<()> {
+    fn stream_round_trips_in_pieces_of_any_length() -> io::Result<()> {
         let content: Vec<u8> = (0..60_000_u32).flat_map(|number| (number * (number % 7)).to_le_bytes()).collect();
         let packed = pack(&content)?;
         assert!(packed.len() < content.len() / 2);
@@ -105,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn a_page_of_another_host_is_refused() {
+    fn html_page_is_rejected_as_invalid_stream() {
         assert!(Unpacker::default().unpack(b"<!doctype html>").is_err());
     }
 }
