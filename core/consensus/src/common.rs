@@ -3,7 +3,7 @@
 use super::table::{count_param, duration_param, nodes};
 use super::{AnyParams, Outbox, Plan, Protocol, Reads};
 use switchyard_base::clock::Duration;
-use switchyard_base::policy::{Param, ParamKind, Values};
+use switchyard_base::policy::{Param, ParamKind, KeyedValues};
 
 pub(super) const NODES: Param = nodes("How many control nodes; a majority of them has to work.", 3);
 pub(super) const TIMEOUT_MIN: Param =
@@ -23,20 +23,9 @@ pub(super) const fn reads(default: Reads) -> Param {
     }
 }
 
-/// A protocol's parameter definitions and their values, for look-up by key.
-#[derive(Clone, Copy)]
-pub(super) struct KeyedValues<'a>(pub &'static [Param], pub &'a Values);
-
-impl KeyedValues<'_> {
-    pub fn get<T>(self, key: &str, read: fn(&Values, usize) -> T) -> T {
-        read(self.1, self.0.iter().position(|param| param.key == key).expect("a protocol reads its own parameters"))
-    }
-
-    pub fn plan(self, params: AnyParams) -> Box<Plan> {
-        let [nodes, sessions] = ["nodes", "sessions"].map(|key| self.get(key, Values::integer));
-        let sync = self.get("sync", Values::duration);
-        Box::new(Plan::Replicas { nodes: nodes as u8, sync, sessions: sessions as u32, params })
-    }
+/// Returns the plan for replicas that run with `params`, and takes the settings of their host from `values`.
+pub(super) fn replica_plan(values: KeyedValues<'_>, params: AnyParams) -> Box<Plan> {
+    Box::new(Plan::Replicas { nodes: values.integer("nodes") as u8, sync: values.duration("sync"), sessions: values.count("sessions"), params })
 }
 
 /// Settings for timers, log compaction and reads that several protocols share.
@@ -62,10 +51,10 @@ impl Default for Common {
 impl Common {
     /*>>from_values*/ pub(super) fn of(values: KeyedValues<'_>) -> Self {
         Self {
-            timeout: [TIMEOUT_MIN.key, TIMEOUT_MAX.key].map(|key| values.get(key, Values::duration)),
-            heartbeat: values.get(HEARTBEAT.key, Values::duration),
-            snapshot_entries: values.get(SNAPSHOT_ENTRIES.key, Values::integer) as u64,
-            reads: [Reads::ReadIndex, Reads::Local][values.get("reads", Values::choice)],
+            timeout: [TIMEOUT_MIN.key, TIMEOUT_MAX.key].map(|key| values.duration(key)),
+            heartbeat: values.duration(HEARTBEAT.key),
+            snapshot_entries: values.integer(SNAPSHOT_ENTRIES.key) as u64,
+            reads: [Reads::ReadIndex, Reads::Local][values.choice("reads")],
         }
     }
 

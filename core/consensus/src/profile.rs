@@ -179,8 +179,8 @@ macro_rules! mistakes {
                 kind: switchyard_base::policy::ParamKind::Choice { options: &["none", $($key,)+ $($($extra_key,)+)?], default: 0 },
             };
 
-            pub(super) fn from_values(values: $crate::common::KeyedValues<'_>) -> Option<Self> {
-                let choice = values.get(Self::PARAM.key, switchyard_base::policy::Values::choice);
+            pub(super) fn from_values(values: switchyard_base::policy::KeyedValues<'_>) -> Option<Self> {
+                let choice = values.choice(Self::PARAM.key);
                 [$(Self::$Name),+].get(choice.checked_sub(1)?).copied()
             }
         }

@@ -1,11 +1,11 @@
 //! The parameters of Multi-Paxos, and its entry in the table of control planes.
 
 use super::Mistake;
-use crate::common::{HEARTBEAT, KeyedValues, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads};
+use crate::common::{HEARTBEAT, replica_plan, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads};
 use crate::table::{SESSIONS, SYNC, count_param};
 use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
 use switchyard_base::clock::Duration;
-use switchyard_base::policy::{Entry, Measure, Param, Values};
+use switchyard_base::policy::{Entry, Measure, Param};
 
 /*>>DEFAULT_WINDOW*/ const WINDOW: u32 = 4_096;
 
@@ -18,9 +18,9 @@ pub const ENTRY: Entry<Plan> = Entry {
     measure: Measure::Count,
     params: PARAMS,
     build: |values| {
-        let values = KeyedValues(PARAMS, values);
-        let window = values.get("window", Values::integer) as u32;
-        values.plan(AnyParams::MultiPaxos(Params { common: Common::of(values), window, mistake: Mistake::from_values(values) }))
+        let values = values.by_key(PARAMS);
+        let window = values.integer("window") as u32;
+        replica_plan(values, AnyParams::MultiPaxos(Params { common: Common::of(values), window, mistake: Mistake::from_values(values) }))
     },
 };
 

@@ -1,11 +1,11 @@
 //! The parameters of primary-backup, and its entry in the table of control planes.
 
 use super::Mistake;
-use crate::common::{KeyedValues, SNAPSHOT_ENTRIES};
+use crate::common::{replica_plan, SNAPSHOT_ENTRIES};
 use crate::table::{SESSIONS, SYNC, duration_param};
 use crate::{Abilities, AnyParams, CONTROL_NODES, Plan, Settings};
 use switchyard_base::clock::Duration;
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind, Values};
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 const MILLION: u128 = 1_000_000;
 const PINGS_PER_LEASE: u64 = 4;
@@ -19,12 +19,12 @@ pub const ENTRY: Entry<Plan> = Entry {
     measure: Measure::Count,
     params: PARAMS,
     build: |values| {
-        let values = KeyedValues(PARAMS, values);
-        values.plan(AnyParams::PrimaryBackup(Params {
-            backups: values.get("backups", Values::integer) as u8,
-            lease: values.get("lease", Values::duration),
-            drift_ppm: (values.get("drift", Values::real) * 1e6 + 0.5) as u32,
-            snapshot_entries: values.get(SNAPSHOT_ENTRIES.key, Values::integer) as u64,
+        let values = values.by_key(PARAMS);
+        replica_plan(values, AnyParams::PrimaryBackup(Params {
+            backups: values.integer("backups") as u8,
+            lease: values.duration("lease"),
+            drift_ppm: (values.real("drift") * 1e6 + 0.5) as u32,
+            snapshot_entries: values.integer(SNAPSHOT_ENTRIES.key) as u64,
             mistake: Mistake::from_values(values),
         }))
     },

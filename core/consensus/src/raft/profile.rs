@@ -1,10 +1,9 @@
 //! The profile of Raft: its terminology and the deliberate bugs (mistakes) that can be enabled.
 
 use super::Rules;
-use crate::common::KeyedValues;
 use crate::profile::mistakes;
 use crate::{Invariant, MISTAKE, Numbering, Profile};
-use switchyard_base::policy::{ParamKind, Values};
+use switchyard_base::policy::{ParamKind, KeyedValues};
 
 /// The human-readable description of Raft. `reasons` is empty, because each of Raft's reasons has several sentences, which the web page defines.
 pub const PROFILE: Profile = Profile {
@@ -53,7 +52,7 @@ mistakes! {
 impl Rules {
     /*>>from_values*/ pub(super) fn of(values: KeyedValues<'_>) -> Self {
         let mistake = Mistake::from_values(values);
-        let choice = values.get(MISTAKE, Values::choice);
+        let choice = values.choice(MISTAKE);
         let is_not_selected = |key| !matches!(Mistake::PARAM.kind, ParamKind::Choice { options, .. } if options[choice] == key);
         Self {
             vote_persisted: mistake != Some(Mistake::VoteForgotten),

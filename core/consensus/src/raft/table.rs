@@ -1,7 +1,7 @@
 //! The parameters of Raft, and its entry in the table of control planes.
 
 use super::{Mistake, Params, Reads, Rules};
-use crate::common::{HEARTBEAT, KeyedValues, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN};
+use crate::common::{HEARTBEAT, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN};
 use crate::table::{SESSIONS, SYNC, count_param, duration_param, flag_param};
 use crate::{Abilities, AnyParams, Common, Plan, Settings};
 use switchyard_base::clock::Duration;
@@ -67,7 +67,7 @@ const PARAMS: &[Param] = &[
 ];
 
 fn plan(values: &Values) -> Plan {
-    let rules = Rules::of(KeyedValues(PARAMS, values));
+    let rules = Rules::of(values.by_key(PARAMS));
     let values = values.by_key(PARAMS);
     let number = |key| values.integer(key) as u64;
     // A transfer times out after an election timeout (dissertation section 3.10). Shared URLs encode default values too, so the old default remains as the sentinel for "not set".

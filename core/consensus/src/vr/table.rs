@@ -1,11 +1,11 @@
 //! The parameters of Viewstamped Replication, and its entry in the table of control planes.
 
 use super::Mistake;
-use crate::common::{HEARTBEAT, KeyedValues, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads};
+use crate::common::{HEARTBEAT, replica_plan, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads};
 use crate::table::{SESSIONS, SYNC, flag_param};
 use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
 use switchyard_base::clock::Duration;
-use switchyard_base::policy::{Entry, Measure, Param, Values};
+use switchyard_base::policy::{Entry, Measure, Param};
 
 /// The entry for Viewstamped Replication in the table of selectable protocols.
 pub const ENTRY: Entry<Plan> = Entry {
@@ -16,9 +16,9 @@ pub const ENTRY: Entry<Plan> = Entry {
     measure: Measure::Count,
     params: PARAMS,
     build: |values| {
-        let values = KeyedValues(PARAMS, values);
-        let disk = values.get("disk", Values::flag);
-        values.plan(AnyParams::Vr(Params { common: Common::of(values), disk, mistake: Mistake::from_values(values) }))
+        let values = values.by_key(PARAMS);
+        let disk = values.flag("disk");
+        replica_plan(values, AnyParams::Vr(Params { common: Common::of(values), disk, mistake: Mistake::from_values(values) }))
     },
 };
 

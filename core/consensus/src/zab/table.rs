@@ -1,11 +1,11 @@
 //! The parameters of Zab, and its entry in the table of control planes.
 
 use super::Mistake;
-use crate::common::{HEARTBEAT, KeyedValues, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads};
+use crate::common::{HEARTBEAT, replica_plan, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads};
 use crate::table::{SESSIONS, SYNC, duration_param};
 use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
 use switchyard_base::clock::Duration;
-use switchyard_base::policy::{Entry, Measure, Param, Values};
+use switchyard_base::policy::{Entry, Measure, Param};
 
 /// The default of [`Params::settle`], in milliseconds.
 /*>>DEFAULT_SETTLE_MS*/ const SETTLE: u64 = 20;
@@ -19,9 +19,9 @@ pub const ENTRY: Entry<Plan> = Entry {
     measure: Measure::Count,
     params: PARAMS,
     build: |values| {
-        let values = KeyedValues(PARAMS, values);
-        let settle = values.get("settle", Values::duration);
-        values.plan(AnyParams::Zab(Params { common: Common::of(values), settle, mistake: Mistake::from_values(values) }))
+        let values = values.by_key(PARAMS);
+        let settle = values.duration("settle");
+        replica_plan(values, AnyParams::Zab(Params { common: Common::of(values), settle, mistake: Mistake::from_values(values) }))
     },
 };
 

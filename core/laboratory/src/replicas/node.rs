@@ -174,7 +174,7 @@ impl Replicas {
     fn observe(&mut self, id: ReplicaId, before: Status) {
         let replica = &self.nodes[id.index()].replica;
         let after = replica.status();
-        let has_log_matching = replica.has_one_past();
+        let has_log_matching = replica.has_log_matching();
         if let Err(violation) = self.checker.check_replica(id, replica) {
             self.record_violation(Guarantee::Log(violation.invariant), id);
         }

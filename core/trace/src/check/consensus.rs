@@ -91,7 +91,7 @@ impl LogChecker {
                 return Err(violation(Invariant::LeaderCompleteness, last));
             }
         }
-        if replica.has_one_past() {
+        if replica.has_log_matching() {
             let from = if has_grown { last } else { status.base };
             self.remember(replica, from, status.last).map_err(|index| violation(Invariant::LogMatching, index))?;
         }
