@@ -12,7 +12,7 @@ mod input;
 mod json;
 mod lab;
 mod list;
-mod made_by;
+mod provenance;
 mod manual;
 mod memory;
 mod node;

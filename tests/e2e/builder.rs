@@ -5,7 +5,7 @@ use fantoccini::actions::{InputSource as _, MOUSE_BUTTON_LEFT, MouseActions, Poi
 use fantoccini::key::Key;
 use std::time::Duration;
 
-use crate::access::{axe, look};
+use crate::accessibility::{axe, look};
 use crate::harness::{Page, visit};
 
 async fn enter(page: &Page, id: &str, text: &str) -> Result<()> {

@@ -5,7 +5,7 @@ use serde::Deserialize;
 use serde_json::json;
 use switchyard::clock::Time;
 
-use crate::access::{axe, look};
+use crate::accessibility::{axe, look};
 use crate::harness::{Page, visit};
 
 /// Script that intercepts a download and stores the file in `window.kept`.

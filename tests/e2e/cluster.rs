@@ -8,7 +8,7 @@ use serde_json::json;
 use switchyard::cluster::from_link;
 
 use crate::{
-    access::{axe, look},
+    accessibility::{axe, look},
     files::open_file,
     harness::{Page, scratch, visit},
 };

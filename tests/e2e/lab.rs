@@ -5,7 +5,7 @@ use fantoccini::key::Key;
 use serde_json::json;
 
 use crate::{
-    access::{axe, look},
+    accessibility::{axe, look},
     embed::{Host, figure},
     harness::{Page, visit},
 };

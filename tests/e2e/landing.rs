@@ -3,7 +3,7 @@
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 
-use crate::access::{axe, look};
+use crate::accessibility::{axe, look};
 use crate::harness::{Page, visit, visit_under};
 
 /*>>HORIZONTAL_OVERFLOW*/ const WIDER: &str = "return document.documentElement.scrollWidth - document.documentElement.clientWidth";

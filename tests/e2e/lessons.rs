@@ -4,7 +4,7 @@ use anyhow::{Result, ensure};
 use fantoccini::{Locator, key::Key};
 use serde_json::json;
 
-use crate::access::{axe, look};
+use crate::accessibility::{axe, look};
 use crate::harness::{Page, few, visit, visit_under};
 
 /// Returns the names of the index page and of every lesson.

@@ -1,6 +1,6 @@
 //! Checks every link of the built site, resolved as if the site were hosted in a subdirectory. An internal link must lead to a file, and its fragment to an element or, in the playground, to a run. External links are only parsed and listed in `target/e2e/outside.txt`; no test uses the network.
 
-mod said;
+mod extract;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -15,7 +15,7 @@ use url::Url;
 use xtask::{files::files, site};
 
 use crate::harness::{root, scratch};
-use said::{Said, Use};
+use extract::{Said, Use};
 
 /// The pretend base URL of the site. No link may lead above it.
 const BASE: &str = "https://site.invalid/switchyard/";
@@ -64,15 +64,15 @@ impl Site {
         let fragment = percent_encoding::percent_decode_str(target.fragment().unwrap_or_default()).decode_utf8()?;
         switchyard_script::install();
         match file.program {
-            Some(said::Program::Playground) if matches!(&*fragment, "jobs" | "cluster" | "write") => {}
-            Some(said::Program::Playground)
+            Some(extract::Program::Playground) if matches!(&*fragment, "jobs" | "cluster" | "write") => {}
+            Some(extract::Program::Playground)
                 if fragment.strip_prefix("practice=").and_then(switchyard::jobs::Method::of_key).is_some() => {}
-            Some(said::Program::Playground) if builtin::SCENARIOS.iter().any(|(key, _)| *key == fragment) => {}
-            Some(said::Program::Playground) if link::is_link(&fragment) => drop(link::RunLink::decode(&fragment)?),
-            Some(said::Program::Laboratory) if !fragment.is_empty() => {
+            Some(extract::Program::Playground) if builtin::SCENARIOS.iter().any(|(key, _)| *key == fragment) => {}
+            Some(extract::Program::Playground) if link::is_link(&fragment) => drop(link::RunLink::decode(&fragment)?),
+            Some(extract::Program::Laboratory) if !fragment.is_empty() => {
                 LabInput::open(&fragment).map_err(anyhow::Error::msg)?;
             }
-            Some(said::Program::Embed) => {
+            Some(extract::Program::Embed) => {
                 let parameters = [target.fragment(), target.query()].map(|text| text.unwrap_or_default().as_bytes());
                 let value = |key: &str| {
                     let mut pairs = parameters.iter().flat_map(|text| url::form_urlencoded::parse(text));

@@ -5,7 +5,7 @@ use serde_json::json;
 use switchyard::clock::Time;
 use switchyard::exercise::Assignment;
 
-use crate::access::{axe, look};
+use crate::accessibility::{axe, look};
 use crate::exercises::{finished, with_mouse};
 use crate::harness::{Page, visit};
 

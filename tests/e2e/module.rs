@@ -12,7 +12,7 @@ use switchyard::{builtin, clock::Time, trace::Fingerprint, world::World};
 use switchyard_bundle::module::FOLDER;
 use xtask::{scope::needed, site, step::on_path, tools};
 
-use crate::access::{axe, look};
+use crate::accessibility::{axe, look};
 use crate::harness::{Background, Page, free_port, root, scratch, visit_at, visit_under};
 
 /// Scenarios that together cover every part of the simulator.

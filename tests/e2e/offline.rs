@@ -166,7 +166,7 @@ async fn after_one_visit_playground_and_lessons_work_without_a_network() -> Resu
         .await?;
 
         page.client.goto(&format!("{}learn/en/queues.html", page.address)).await?;
-        crate::places::search(page, "Little's law", "learn/en/queues.html").await?;
+        crate::navigation::search(page, "Little's law", "learn/en/queues.html").await?;
         let figure = "const done = arguments[0]; const figure = document.querySelector('switchyard-figure');
             figure.start().then(() => figure.state()).then(done, (error) => done(String(error)))";
         let state: Value = page.client.execute_async(figure, Vec::new()).await?;

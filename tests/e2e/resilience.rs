@@ -1,6 +1,6 @@
 //! Resilience: an outage is caused and cured, failures have reasons, and detectors, alerts and spares have metrics.
 
-use crate::access::{axe, look};
+use crate::accessibility::{axe, look};
 use crate::harness::{Page, few, visit};
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;

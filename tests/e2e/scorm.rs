@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use switchyard::exercise::{self, Assignment};
 use xtask::{scope::needed, server::Server, tools};
 
-use crate::access::{axe, look};
+use crate::accessibility::{axe, look};
 use crate::clip::KEEP;
 use crate::harness::{Page, root, scratch, visit};
 

@@ -7,7 +7,7 @@ use switchyard::clock::Time;
 use switchyard::link::Link;
 use switchyard::script::{Role, Script};
 
-use crate::access::{axe, look};
+use crate::accessibility::{axe, look};
 use crate::harness::{Page, visit};
 
 const SJF: &str = "fn key(task, now) {\n    task.work\n}";

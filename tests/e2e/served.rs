@@ -8,7 +8,7 @@ use anyhow::{Context, Result, ensure};
 use xtask::{programs::tool, scope::needed, site, step::on_path};
 
 use crate::{
-    access::{axe, look},
+    accessibility::{axe, look},
     harness::{Background, free_port, root, scratch, visit_at},
 };
 

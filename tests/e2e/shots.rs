@@ -19,7 +19,7 @@ use xtask::site;
 
 use crate::{
     harness::{Page, root, visit},
-    looks::fits,
+    layout::fits,
 };
 
 const SIZES: [(u32, u32); 3] = [(1440, 900), (768, 1024), (390, 844)];

@@ -7,7 +7,7 @@ use serde::Deserialize;
 use serde_json::json;
 use xtask::{files::files, site};
 
-use crate::access::{axe, look};
+use crate::accessibility::{axe, look};
 use crate::harness::{Page, few, root, visit};
 
 /// Pages that a wasm application renders, and that only show a notice if it cannot run.

@@ -1,6 +1,6 @@
 //! The teacher's tools in the guide: homework sheets from the table of jobs, and the class table.
 
-use crate::access::{axe, look};
+use crate::accessibility::{axe, look};
 use crate::harness::{Page, scratch, visit};
 use anyhow::{Result, ensure};
 use serde_json::json;

@@ -2,10 +2,10 @@
 //!
 //! Each run is simulated only briefly. The limits on long runs are tested where they are implemented.
 
-mod changed;
+mod mutations;
 mod markup;
 
-use changed::{changed, pack, unpack, within};
+use mutations::{changed, pack, unpack, within};
 use proptest::collection::{btree_map, vec};
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -294,7 +294,7 @@ fn messages_give_a_clear_error_or_a_valid_state() {
 #[test]
 fn figure_of_an_untrusted_scenario_is_well_formed_and_has_no_script() {
     let fields = select(vec!["title", "summary", "note", "class", "node", "region"]);
-    all(48, &btree_map(fields, changed::hostile(), 1..5), |texts| match markup::figures(&texts) {
+    all(48, &btree_map(fields, mutations::hostile(), 1..5), |texts| match markup::figures(&texts) {
         Ok(figures) => figures.iter().try_for_each(|figure| markup::is_plain(figure)).map(|()| Outcome::Valid),
         Err(error) => refused(&error),
     });

@@ -67,7 +67,7 @@ use crate::widgets::field::field_link;
 use crate::widgets::notes;
 use crate::widgets::script::halt_notice;
 use crate::widgets::stylesheet::Stylesheet;
-use crate::{address, browser, crash_box};
+use crate::{address, browser, panic_report};
 use autosave::Autosave;
 use embedding::Embedding;
 use gloo_events::{EventListener, EventListenerOptions};
@@ -265,7 +265,7 @@ impl Component for App {
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
-        if crash_box::has_panicked() {
+        if panic_report::has_panicked() {
             return false;
         }
         match msg {

@@ -10,7 +10,7 @@ mod service;
 mod submit;
 mod system;
 mod task;
-pub mod why;
+pub mod decision_card;
 mod worker;
 mod parts;
 pub mod resilience;

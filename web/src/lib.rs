@@ -8,7 +8,7 @@
 //!
 //! | layer | what it is |
 //! | --- | --- |
-//! | [`browser`], [`address`], [`crash_box`], [`background`] | document and storage; the address bar; the report of a panic; the background worker |
+//! | [`browser`], [`address`], [`panic_report`], [`background`] | document and storage; the address bar; the report of a panic; the background worker |
 //! | [`state`] | the UI state, each mode's state, commands, the availability of actions, links and saved runs |
 //! | [`widgets`] | components that several parts share |
 //! | [`boards`] | dashboards of resilience, autoscaling and batch jobs, for stage and panels |
@@ -24,7 +24,7 @@ extern crate switchyard_playground as switchyard;
 
 pub mod browser;
 pub mod address;
-pub mod crash_box;
+pub mod panic_report;
 pub mod background;
 pub mod state;
 pub mod widgets;
@@ -43,7 +43,7 @@ pub async fn start() {
     if browser::root().is_some_and(|root| root.has_attribute("data-old")) {
         return;
     }
-    yew::set_custom_panic_hook(Box::new(crash_box::show));
+    yew::set_custom_panic_hook(Box::new(panic_report::show));
     address::preload_interpreter().await;
     let mount_point = browser::document().and_then(|document| document.get_element_by_id("playground"));
     match mount_point {

@@ -14,7 +14,7 @@ pub mod knob;
 pub mod next;
 pub mod notes;
 pub mod script;
-pub mod mirror;
+pub mod reconcile;
 pub mod drawing;
 pub mod plot;
 pub mod animation_frame;

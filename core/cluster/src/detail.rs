@@ -136,6 +136,6 @@ impl Sentence {
         if unchecked.is_empty() {
             return self;
         }
-        self.with_detail(Detail::Unchecked, &[&super::gate::join_distinct(unchecked.iter().copied())])
+        self.with_detail(Detail::Unchecked, &[&super::filter::join_distinct(unchecked.iter().copied())])
     }
 }

@@ -1,6 +1,6 @@
 //! Remaining capacity: how many more replicas of a pod fit, and which resources are stranded.
 
-use super::gate::{Alike, Gate, Verdict};
+use super::filter::{Alike, Gate, Verdict};
 use super::node;
 use super::obstacle::Obstacles;
 use super::overview::Group;

@@ -25,9 +25,9 @@ mod snapshot;
 mod read;
 mod share;
 mod overview;
-mod gate;
+mod filter;
 mod obstacle;
-mod why;
+mod explanation;
 mod rollout;
 mod remedy;
 mod what_if;
@@ -45,7 +45,7 @@ pub use sentence::{Phrase, Sentence, fill, listed, span};
 pub use share::{LINK_PREFIX, Names, from_link, shared, to_link};
 pub use snapshot::{Refusal, Snapshot};
 pub use what_if::{Change, Move, Setback, SetbackKind, WhatIf};
-pub use why::{Bar, Explanation, Row, Zone};
+pub use explanation::{Bar, Explanation, Row, Zone};
 
 // Alias kept for compatibility with earlier releases.
 pub use self::Explanation as Why;

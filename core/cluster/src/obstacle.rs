@@ -1,7 +1,7 @@
 //! Obstacles to scheduling a pod, by name: the taint, the label, the claim, the holder of a port, the conflicting pod.
 
 use super::detail::Detail;
-use super::gate::{self, Alike, Gate, Verdict, join_distinct, topology_noun};
+use super::filter::{self, Alike, Gate, Verdict, join_distinct, topology_noun};
 use super::node::{self, UNSCHEDULABLE, short_key};
 use super::pod::{ClaimBinding, Mount, Pod};
 use super::resource::{PORT_PREFIX, VOLUME, format_with_resource};
@@ -19,7 +19,7 @@ pub(super) struct Obstacles<'a> {
 impl Obstacles<'_> {
     /// Explains why the pod has no node: a summary of all nodes, followed by the specific obstacles on one example node.
     pub fn cause(&self, groups: &[Alike]) -> Sentence {
-        let mut sentence = gate::unschedulable_sentence(self.cluster, groups);
+        let mut sentence = filter::unschedulable_sentence(self.cluster, groups);
         let farthest = groups
             .iter()
             .rev()
@@ -31,7 +31,7 @@ impl Obstacles<'_> {
         };
         let passing = || groups.iter().filter(|group| group.passes(gate));
         if let Some(mount) = self.mount(reason).filter(|_| sentence.phrase == Phrase::VolumeConfines) {
-            sentence = sentence.with_detail(Detail::ClaimTies, &[&mount.claim, &gate::node_count(passing())]);
+            sentence = sentence.with_detail(Detail::ClaimTies, &[&mount.claim, &filter::node_count(passing())]);
             sentence = self.describe(sentence, last.node, reason);
         }
         let is_confined = matches!(gate, Gate::Labels | Gate::Volume);
@@ -85,7 +85,7 @@ impl Obstacles<'_> {
                 return sentence.with_detail(Detail::PortHeld, &[&node.name, &&resource[PORT_PREFIX.len()..], &holders]);
             }
             Reason::Insufficient { resource, asked: requested, .. } if !resource.starts_with(VOLUME) => {
-                (Detail::Short, format_with_resource(resource, requested - gate::free_amount(reason)))
+                (Detail::Short, format_with_resource(resource, requested - filter::free_amount(reason)))
             }
             Reason::Insufficient { .. } | Reason::OtherNode { .. } => {
                 return self.describe_claim(sentence, &node.name, reason);

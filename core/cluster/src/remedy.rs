@@ -4,7 +4,7 @@ mod new_node;
 
 use super::budget::Budget;
 use super::detail::Detail;
-use super::gate::{self, Gate, Verdict, join_distinct, topology_noun};
+use super::filter::{self, Gate, Verdict, join_distinct, topology_noun};
 use super::node;
 use super::pod::{Controller, Pod};
 use super::quota::{self, Quota};
@@ -106,7 +106,7 @@ impl<'a> Trial<'a> {
     fn request_less(&self) -> Option<Remedy> {
         let lacking = |verdict: &'a Verdict| {
             verdict.rejections.iter().filter_map(|rejection| match &rejection.reason {
-                Reason::Insufficient { resource, asked: requested, .. } => Some((resource, *requested, gate::free_amount(&rejection.reason))),
+                Reason::Insufficient { resource, asked: requested, .. } => Some((resource, *requested, filter::free_amount(&rejection.reason))),
                 _ => None,
             })
         };

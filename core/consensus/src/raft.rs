@@ -21,7 +21,7 @@ mod snapshot;
 mod membership;
 mod read;
 mod transfer;
-mod why;
+mod reason;
 mod view;
 mod preset;
 mod table;
@@ -37,7 +37,7 @@ pub use preset::{Setting, SettingRole};
 pub use profile::{Mistake, PROFILE};
 pub use storage::{Snapshot, Storage, Write};
 pub use table::ENTRY;
-pub use why::{AppendRule, FollowReason, LastEntry, ReadRule, TransferStep, VoteRule, Why};
+pub use reason::{AppendRule, FollowReason, LastEntry, ReadRule, TransferStep, VoteRule, Why};
 
 use super::{
     Boot, Entries, Entry, Index, Membership, Outbox, Payload, Protocol, ReplicaSet, ReplicaView, Request, RequestId,

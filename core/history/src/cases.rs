@@ -3,7 +3,7 @@
 //! This module only converts a case into a [`History`](crate::History) or into commands for a [`store`](crate::store). If a search exhausts its work budget, the answer is null.
 
 mod json_input;
-mod linear;
+mod linearizability;
 mod histories;
 mod stores;
 mod scripts;
@@ -23,7 +23,7 @@ pub struct Problem {
 type Solver = fn(&JsonInput) -> Result<Json, Problem>;
 
 const KINDS: &[(&str, Solver)] = &[
-    ("history/check", linear::check),
+    ("history/check", linearizability::check),
     ("history/session", histories::session),
     ("history/causal", histories::causal),
     ("history/staleness", histories::staleness),

@@ -8,7 +8,7 @@
 //! - Memory: the order stays acyclic when that is done for one client's reads, repeatedly as the new edges enlarge their causal past.
 
 use crate::graph::Graph;
-use crate::traced::TracedHistory;
+use crate::reads_from::TracedHistory;
 use crate::verdict::Finding;
 use crate::work::Exhausted;
 use crate::{Error, History, Verdict, Work};

@@ -41,7 +41,7 @@ mod work;
 pub mod verdict;
 pub mod order;
 mod graph;
-mod traced;
+mod reads_from;
 pub mod causal;
 pub mod session;
 pub mod staleness;

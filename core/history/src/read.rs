@@ -6,7 +6,7 @@
 //! | anything, with lines like `3 :invoke :read nil` | Jepsen's log or `history.txt` |
 //! | anything else | a table |
 
-pub(crate) mod words;
+pub(crate) mod verbs;
 mod edn;
 pub(crate) mod events;
 mod jepsen;

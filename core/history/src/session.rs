@@ -2,7 +2,7 @@
 //!
 //! A read observes the state after some *set* of writes, applied in the store's order. Each guarantee only forces writes into that set, so it suffices to check the smallest set: the writes that the read returns and all writes forced with them. The read is invalid if that set has a later write of one of its keys. The guarantees may each hold alone and still not hold together.
 
-use crate::traced::TracedHistory;
+use crate::reads_from::TracedHistory;
 use crate::verdict::Finding;
 use crate::work::Exhausted;
 use crate::{Error, History, Verdict, Work};

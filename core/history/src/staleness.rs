@@ -3,7 +3,7 @@
 //!
 //! A read misses the writes that are newer than its value and completed before it began. When two writes overlap, neither counts as newer, so a lag is never overstated.
 
-use crate::traced::TracedHistory;
+use crate::reads_from::TracedHistory;
 use crate::verdict::Finding;
 use crate::work::Exhausted;
 use crate::{Error, History, Verdict, Work};

@@ -17,7 +17,7 @@ mod restart;
 mod text;
 mod variables;
 
-use super::assumed;
+use super::defaults;
 use super::quantity::parse_memory;
 use super::tree::{entries, field, labels, note_unused_keys, read, read_each, required, text as word, unexpected};
 use super::{FileLoader, Imported};
@@ -98,17 +98,17 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
     project.variables.note_unset(&mut files.ignored);
     note_unused_keys(&root, &SILENT_KEYS, "the file", &mut files.ignored)?;
     let mut services: Vec<_> = services.into_iter().map(|service| service.spec).collect();
-    let nodes = assumed::nodes(&services, assumed::HOST_CAPACITY);
-    assumed::assumptions_note(&nodes).into_iter().for_each(|note| files.ignored.add(note));
+    let nodes = defaults::nodes(&services, defaults::HOST_CAPACITY);
+    defaults::assumptions_note(&nodes).into_iter().for_each(|note| files.ignored.add(note));
     let count = nodes.iter().map(|node| node.count).sum();
     services.iter_mut().for_each(|service| deploy::cap_replicas_per_node(service, count));
     let title = read(&root, "name", word)?.unwrap_or_else(|| name.to_owned());
     let count = switchyard_text::count(services.len(), "service");
     let summary = format!(
         "{count} of a Compose file. It says nothing of machines, sizes of images and times to start: {}.",
-        assumed::ASSUMPTIONS_NOTE
+        defaults::ASSUMPTIONS_NOTE
     );
-    let scenario = Scenario { title, summary, nodes, ..assumed::scenario(services) };
+    let scenario = Scenario { title, summary, nodes, ..defaults::scenario(services) };
     Ok(Imported { scenario, ignored: std::mem::take(&mut files.ignored).sentences() })
 }
 
@@ -144,7 +144,7 @@ fn services(node: &Node, files: &mut Files) -> Result<Vec<Service>, ReadError> {
     for Service { spec, .. } in &mut services {
         if jobs.contains(&spec.name) || spec.kind == ServiceKind::Job {
             spec.kind = ServiceKind::Job;
-            spec.work = Some(assumed::JOB_DURATION);
+            spec.work = Some(defaults::JOB_DURATION);
             if spec.restart.policy == Some(RestartPolicy::Always) {
                 spec.restart.policy = Some(RestartPolicy::OnFailure);
             }
@@ -191,7 +191,7 @@ fn service(pair: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Ser
     let mut spec = ServiceSpec {
         name: name.to_owned(),
         replicas: 1,
-        start: assumed::START_DELAY,
+        start: defaults::START_DELAY,
         image: image(name, node, files)?,
         update: deploy::one_by_one(),
         restart: restart::docker_default(),
@@ -224,7 +224,7 @@ fn service(pair: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Ser
 }
 
 fn image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadError> {
-    let named = |name: String| Image { name, size: assumed::IMAGE_MB };
+    let named = |name: String| Image { name, size: defaults::IMAGE_MB };
     if let Some(provider) = field(node, "provider") {
         let kind = read(provider, "type", word).map_err(|error| error.within("provider"))?.unwrap_or_default();
         files.ignored.add(format!("{name} comes from a provider ({kind}) and is taken to be there at once"));

@@ -34,7 +34,7 @@ mod creation;
 mod rules;
 
 use super::tree::{Ignored, read, read_each, unexpected};
-use super::{Imported, assumed};
+use super::{Imported, defaults};
 use admission::Admission;
 use object::{Key, Object};
 use pod::ConvertedService;
@@ -235,28 +235,28 @@ fn unique_name(name: &str, key: &Key, taken: &mut BTreeSet<String>) -> String {
 }
 
 fn finish(name: &str, mut services: Vec<ServiceSpec>, mut nodes: Vec<NodeSpec>, mut ignored: Ignored) -> Imported {
-    let mut assumptions = assumed::ASSUMPTIONS_NOTE.to_owned();
+    let mut assumptions = defaults::ASSUMPTIONS_NOTE.to_owned();
     if nodes.is_empty() {
         let has_bound_pods = services.iter().any(|service| !service.placed_on.is_empty());
         if !has_bound_pods {
             drop_absent_affinity(&mut services, &mut ignored);
         }
-        nodes = assumed::nodes(&services, assumed::HOST_CAPACITY);
+        nodes = defaults::nodes(&services, defaults::HOST_CAPACITY);
         let count: u32 = nodes.iter().map(|node| u32::from(node.count)).sum();
         assumptions.push_str(&if has_bound_pods {
             format!("; the file has no nodes, so they are the {count} on which its pods are")
         } else {
             format!("; the file has no nodes, so there are {count}")
         });
-        assumed::assumptions_note(&nodes).into_iter().for_each(|note| ignored.add(note));
+        defaults::assumptions_note(&nodes).into_iter().for_each(|note| ignored.add(note));
         for node in &mut nodes {
-            assumed::label_as_kubelet(&mut node.labels);
+            defaults::label_as_kubelet(&mut node.labels);
             node.containers = Some(DEFAULT_POD_CAPACITY);
         }
     }
     let count = switchyard_text::count(services.len(), "workload");
     let summary = format!("{count} of a Kubernetes manifest. What it does not say is assumed: {assumptions}.");
-    let assumed = assumed::scenario(services);
+    let assumed = defaults::scenario(services);
     let scenario = Scenario {
         title: name.to_owned(),
         summary,

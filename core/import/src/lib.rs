@@ -4,7 +4,7 @@
 //!
 //! This crate must not depend on the simulator in the `world` crate. Programs use it through the `switchyard` crate, which documents the overall structure; on its own it promises no compatibility.
 
-mod assumed;
+mod defaults;
 mod compose;
 mod csv;
 mod dot;

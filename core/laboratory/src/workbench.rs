@@ -13,7 +13,7 @@
 //! | `journal`, `run` | every message of a run with its delivery outcome; the results of a run |
 //! | `answers` | the validation of replies |
 //! | `host`, `network`, `faults`, `clients`, `consumer` | the event loop, and its handlers |
-//! | `carriers`, `hints`, `verdict`, `recording` | the messages that carried a lost value; likely mistakes; the verdict in sentences; the diagram |
+//! | `lost_value`, `hints`, `verdict`, `recording` | the messages that carried a lost value; likely mistakes; the verdict in sentences; the diagram |
 //! | `shrink` | the smallest script that fails for the same reason |
 
 mod nodes;
@@ -32,7 +32,7 @@ mod network;
 mod faults;
 mod clients;
 mod consumer;
-mod carriers;
+mod lost_value;
 mod hints;
 mod verdict;
 mod recording;

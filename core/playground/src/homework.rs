@@ -15,7 +15,7 @@
 mod choices;
 mod difficulty;
 mod paper;
-mod walk;
+mod variant_search;
 
 use crate::jobs::table::{self, Column, Fault, PastedTable, Row, TimeUnit};
 use crate::jobs::{Job, JobSet, Level, Method, Rules, Schedule, Settings, Solution, Times};
@@ -25,7 +25,7 @@ use serde_json::{Value, json};
 use switchyard_base::clock::Duration;
 use switchyard_base::hint::short;
 use switchyard_scenario::IoBurst;
-use walk::VariantSearch;
+use variant_search::VariantSearch;
 
 /// The style sheet of the pages.
 pub const STYLE: &str = include_str!("homework/paper.css");

@@ -38,7 +38,7 @@ pub mod hash;
 pub mod ring;
 #[doc(hidden)]
 pub mod circle;
-mod walk;
+mod hash_fallback;
 mod tiers;
 #[doc(hidden)]
 pub mod locality;

@@ -4,7 +4,7 @@
 
 mod cone;
 mod kinds;
-mod silence;
+mod omission;
 mod chain;
 
 pub use chain::{Chain, EdgeKind, Link, Origin, cause, chain};

@@ -10,13 +10,13 @@ mod tree;
 mod history;
 mod comparison;
 mod search;
-mod contrast;
+mod diff;
 mod motion;
 mod watch;
 mod shared;
 
 pub use comparison::BranchPoint;
-pub use contrast::{Contrast, Differs, contrast};
+pub use diff::{Contrast, Differs, contrast};
 
 // Aliases kept for compatibility with earlier releases.
 pub use self::{BranchPoint as Parting, SharedBranch as Offshoot};

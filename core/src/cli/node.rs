@@ -14,7 +14,7 @@ mod timers;
 mod requests;
 mod host;
 mod server;
-mod drive;
+mod event_loop;
 
 pub use options::Options;
 
@@ -31,6 +31,6 @@ pub fn node(options: &Options) -> Result<ExitCode> {
     let config = options.config().unwrap_or_else(|error| {
         super::exit_with_usage("node", clap::error::ErrorKind::InvalidValue, &format!("{error:#}"))
     });
-    drive::run(config)?;
+    event_loop::run(config)?;
     Ok(ExitCode::SUCCESS)
 }

@@ -1,7 +1,7 @@
 //! `switchyard race`: runs the same tasks under several settings ("lanes") and compares them, optionally at increasing load.
 
 use super::input::{self, Overrides};
-use super::made_by::MadeBy;
+use super::provenance::MadeBy;
 use super::{backlog, memory, notes, output, progress, scripts};
 use anyhow::{Context as _, Result};
 use clap::error::ErrorKind;

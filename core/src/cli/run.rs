@@ -1,16 +1,16 @@
 //! `switchyard run`: runs a scenario and writes its summary, metrics or trace.
 
-mod drive;
+mod driver;
 
 use super::input::{self, Overrides};
-use super::made_by::MadeBy;
+use super::provenance::MadeBy;
 use super::store::StoreWriter;
 use super::watch::otlp::Traces;
 use super::watch::{self, Monitor};
 use super::{lab, notes, output, progress, scripts};
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use clap::{Args, ValueEnum};
-use drive::RunDriver;
+use driver::RunDriver;
 use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;

@@ -14,7 +14,7 @@ mod slurm;
 mod trials;
 mod work;
 
-use super::made_by::MadeBy;
+use super::provenance::MadeBy;
 use super::notes::WithNotes;
 use super::scripts::ScriptFile;
 use super::{memory, output, store};

@@ -13,9 +13,9 @@ mod coding;
 mod control_metrics_cli;
 mod conventions_cli;
 mod solutions;
-mod edited_cli;
+mod database_edits_cli;
 mod file_kinds_cli;
-mod formulas;
+mod csv_injection;
 mod downloads_cli;
 mod random_classes_cli;
 mod grade_cli;
@@ -41,7 +41,7 @@ mod store_page;
 mod sweep_cli;
 mod teaching_cli;
 mod test_cli;
-mod undone;
+mod shortfalls;
 
 #[cfg(target_arch = "wasm32")]
 #[macro_use]

@@ -4,7 +4,7 @@
 
 mod examples;
 mod clocks;
-mod bad;
+mod misbehaving;
 mod mistakes;
 
 use std::path::{Path, PathBuf};

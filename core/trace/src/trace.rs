@@ -6,7 +6,7 @@
 //!
 //! Many events mention the ledger, which is the control plane's authoritative record of tasks and containers.
 
-mod about;
+mod accessors;
 mod adjustment;
 mod container;
 mod disk;

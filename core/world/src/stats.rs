@@ -6,14 +6,14 @@ mod flow;
 mod usage;
 mod stopwatch;
 mod gauge;
-mod tails;
+mod tail_latency;
 mod histogram;
 mod trend;
 
 pub use flow::Flow;
 pub(crate) use gauge::Gauge;
 pub(crate) use stopwatch::Stopwatch;
-pub use tails::Tails;
+pub use tail_latency::Tails;
 pub use trend::TrendBuilder;
 pub use usage::{Meters, Usage};
 

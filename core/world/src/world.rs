@@ -17,7 +17,7 @@
 //! | `containers` | services and their controller |
 //! | `workers` | queues, running tasks, containers, reports |
 //! | `faults` | fault injection and other inputs: scripted, interactive or random |
-//! | `chance` | reseeding, to sample different continuations of a run |
+//! | `reseed` | reseeding, to sample different continuations of a run |
 //! | `scripts` | metering of scripted policies, and the end of a run at their first error |
 //! | `resilience` | clients that wait and retry, admission control, failure detectors, self-healing, alerts, spares |
 //! | `elastic` | autoscalers, node pools, the bill, shards and their migration |
@@ -38,7 +38,7 @@ mod scheduler;
 mod containers;
 mod workers;
 mod faults;
-mod chance;
+mod reseed;
 mod scripts;
 mod resilience;
 mod elastic;

@@ -1,6 +1,6 @@
 //! The server of `switchyard serve` in the 3 modes that development and the end-to-end tests need.
 
-mod cable;
+mod relay;
 
 use std::{fs, path::Path};
 
@@ -8,7 +8,7 @@ use anyhow::Result;
 use switchyard_serve::{Reply, Target, site_file, uncached_site_file};
 pub use switchyard_serve::{SITE_HEADERS, listen};
 
-use cable::Cable;
+use relay::Cable;
 
 /// The file that records whether pages are still being built; [`crate::serve`] writes it.
 /*>>BUILD_STATUS_FILE*/ pub const COMING: &str = "coming.json";

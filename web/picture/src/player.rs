@@ -6,7 +6,7 @@
 
 mod lookahead;
 mod cues;
-mod easing;
+mod slow_motion;
 mod fast_forward;
 mod notes;
 mod history;
@@ -19,7 +19,7 @@ use crate::race::{LaneChoice, Lanes};
 use crate::speed::{Speed, TimeRemainder};
 use crate::ticks;
 use crate::timeline::Timeline;
-use easing::Easing;
+use slow_motion::Easing;
 use lookahead::Lookahead;
 use notes::NotesCache;
 use protocols::ProtocolLanes;

@@ -6,7 +6,7 @@ mod canvas;
 #[cfg(test)]
 mod check;
 mod knob;
-mod past;
+mod recent_events;
 mod lanes;
 mod waiting;
 

@@ -16,7 +16,7 @@ pub mod exercise;
 pub mod chapter;
 pub mod anchors;
 pub mod lint;
-pub mod words;
+pub mod labels;
 
 use crate::book::{Book, read_chapters};
 use std::path::PathBuf;

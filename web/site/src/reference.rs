@@ -3,7 +3,7 @@
 //! Each family's overview is written prose (`static/reference/`). Everything else comes from the policy tables, the text catalogue and runs of each policy's demo scenario, so a new policy appears without changes to this module.
 
 pub mod policy;
-pub mod moment;
+pub mod busy_time;
 pub mod metrics;
 pub mod lessons;
 pub mod protocol;

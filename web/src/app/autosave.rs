@@ -7,7 +7,7 @@ use crate::browser::save;
 use crate::state::offer::{Offer, SaveCommand};
 use crate::state::race::LaneRequest;
 use crate::state::saved::{
-    ClosedTab, Recovery, SavedRun, alive, file, find_closed_tabs, import, is_worth_keeping, store,
+    ClosedTab, Recovery, SavedRun, tab_locks, file, find_closed_tabs, import, is_worth_keeping, store,
 };
 use crate::state::{Banner, Command, Dialog, share};
 use gloo_timers::callback::Timeout;
@@ -124,7 +124,7 @@ impl App {
         if !text.is_empty() && text.len() <= LINK_LIMIT && text != self.autosave.last_saved {
             let id = self.autosave.id.get_or_insert_with(|| {
                 let id = store::new_id();
-                alive::hold_tab_lock(&id);
+                tab_locks::hold_tab_lock(&id);
                 id
             });
             let name = self.autosave.name.clone().unwrap_or_default();
@@ -165,7 +165,7 @@ impl App {
         let address = self.last_fragment.clone();
         spawn_local(async move {
             let Ok(listing) = store::entries().await else { return };
-            let open_tab_ids = alive::ids().await;
+            let open_tab_ids = tab_locks::ids().await;
             let (recovery, expired_ids) = find_closed_tabs(&listing.entries, &open_tab_ids, &address, store::now_ms());
             // If the deletion fails, it is retried on the next visit.
             let _ = store::delete(&expired_ids).await;
@@ -305,7 +305,7 @@ impl App {
     /// Takes over the autosave entry `id`, unless this tab already has one.
     fn adopt(&mut self, id: String) {
         if self.autosave.id.is_none() {
-            alive::hold_tab_lock(&id);
+            tab_locks::hold_tab_lock(&id);
             self.autosave.id = Some(id);
             self.mark_dirty();
         }

@@ -12,7 +12,7 @@ use crate::state::present::PresentRequest;
 use crate::state::script::EditorState;
 use crate::state::share::{self, LoadedLink};
 use crate::state::{Banner, Command, Dialog, Layout, Pane, Selected, Ui, about_attribute};
-use crate::{address, browser, crash_box};
+use crate::{address, browser, panic_report};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use switchyard::clock::Time;
@@ -76,7 +76,7 @@ pub fn first_run(ui: &mut Ui) -> Player {
         player.set_playing(false);
     }
     (ui.builtin_index, ui.scaled_workers) = identify_builtin(&player);
-    crash_box::remember_seed(player.session().borrow().scenario().seed);
+    panic_report::remember_seed(player.session().borrow().scenario().seed);
     player
 }
 
@@ -96,7 +96,7 @@ fn index_of(key: &str) -> Option<usize> {
     ui.tab = panel::initial_tab(ui.tab, &player.session().borrow());
     ui.editor = EditorState::of(exercise.scenario(), Some(&exercise));
     ui.exercise = Some(Rc::new(exercise));
-    crash_box::remember_seed(player.session().borrow().scenario().seed);
+    panic_report::remember_seed(player.session().borrow().scenario().seed);
     Some(player)
 }
 
@@ -116,7 +116,7 @@ fn apply_loaded_link(ui: &mut Ui, mut loaded: LoadedLink) -> Player {
     let editor = editor.filter(|_| loaded.ui.builder.is_none());
     let Ui { lang, theme, layout, .. } = *ui;
     *ui = Ui { builtin_index, scaled_workers, lang, theme, layout, banner, exercise, editor, ..loaded.ui };
-    crash_box::remember_seed(loaded.player.session().borrow().scenario().seed);
+    panic_report::remember_seed(loaded.player.session().borrow().scenario().seed);
     loaded.player
 }
 
@@ -124,7 +124,7 @@ impl App {
     /// Executes `command`. The match has no wildcard, so an unhandled command is a compile error.
     #[deny(clippy::wildcard_enum_match_arm)]
     pub(super) fn on_command(&mut self, cx: &Context<Self>, command: Command) {
-        crash_box::record_action(describe(&command));
+        panic_report::record_action(describe(&command));
         self.track_command(&command);
         if self.ui.cluster.is_some() {
             self.leave_cluster_for(&command);
@@ -369,7 +369,7 @@ ui.scaled_workers = scaled_workers;
         ui.jobs = None;
         ui.cluster = None;
         ui.banner = None;
-        crash_box::remember_seed(self.player.session().borrow().scenario().seed);
+        panic_report::remember_seed(self.player.session().borrow().scenario().seed);
         self.carry_over_race();
     }
 

@@ -8,7 +8,7 @@ use crate::state::exercise::ActiveExercise;
 use crate::state::script::EditorState;
 use crate::state::{Banner, Command, Scene, Ui, share};
 use crate::widgets::knob::knob;
-use crate::{address, browser, crash_box};
+use crate::{address, browser, panic_report};
 use gloo_events::EventListener;
 use std::mem::discriminant;
 use std::rc::Rc;
@@ -80,7 +80,7 @@ fn apply_view(ui: &mut Ui, view: ViewRequest, player: &Player, options: &EmbedOp
     // An embedded player shows only the run of a script. The editor opens only for an exercise.
     ui.editor =
         ui.exercise.as_deref().and_then(|exercise| EditorState::of(player.session().borrow().scenario(), Some(exercise)));
-    crash_box::remember_seed(player.session().borrow().scenario().seed);
+    panic_report::remember_seed(player.session().borrow().scenario().seed);
 }
 
 /// Returns the preferred height of a code exercise, in CSS pixels. In the one-column layout, this is the total rendered height of its parts.

@@ -2,12 +2,12 @@
 //!
 //! The form is saved in browser storage, so it survives trying the exercise and reloading. Fields report a change when editing ends, not on every keystroke, because each change runs the whole scenario.
 
-mod words;
+mod bilingual;
 mod code;
 mod draft;
 mod form;
 mod code_form;
-mod offers;
+mod suggestions;
 
 use crate::address;
 use crate::browser::{self, save};
@@ -141,8 +141,8 @@ impl ExerciseMaker {
             roles[..=index].rotate_right(1);
         }
         let names = scenario.as_ref().map(Scenario::names);
-        let actions = names.as_ref().map(offers::actions).unwrap_or_default();
-        let conditions = names.as_ref().map(offers::conditions).unwrap_or_default().into();
+        let actions = names.as_ref().map(suggestions::actions).unwrap_or_default();
+        let conditions = names.as_ref().map(suggestions::conditions).unwrap_or_default().into();
         let end_edit = |_: &_| _ = browser::focused().map(|field| field.unchecked_into::<HtmlElement>().blur());
         let _unload_listener = browser::window().map(|window| EventListener::new(&window, "beforeunload", end_edit));
         Self {

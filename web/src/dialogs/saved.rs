@@ -6,7 +6,7 @@ use super::database;
 use crate::browser::save;
 use crate::state::offer::SaveCommand;
 use crate::state::saved::store::{self, Listing, StorageError};
-use crate::state::saved::{self, NAME_MAX, SavedRun, alive, file, import};
+use crate::state::saved::{self, NAME_MAX, SavedRun, tab_locks, file, import};
 use crate::state::{Command, Scene, share};
 use crate::widgets::dialog::Modal;
 use crate::widgets::draft::DraftInput;
@@ -334,7 +334,7 @@ impl SavedRunsDialog {
     let link = cx.link().clone();
     spawn_local(async move {
         let listed = store::entries().await;
-        let open_tab_ids = alive::ids().await;
+        let open_tab_ids = tab_locks::ids().await;
         let listed = listed.map(|mut listing| {
             let fragment = address::fragment();
             listing.entries.retain(|entry| {

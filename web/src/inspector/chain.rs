@@ -2,7 +2,7 @@
 //!
 //! The chain stays unchanged while the user follows it. Clicking a step changes the time and the selection, but not the event being explained.
 
-use super::why;
+use super::decision_card;
 use crate::state::{Command, Scene};
 use switchyard::causality::{Chain, EdgeKind, Link, Origin, chain};
 use switchyard::ids::Seq;
@@ -50,7 +50,7 @@ pub(super) fn CauseChain(props: &Props) -> Html {
 
 /// Renders the event being explained: its card if it is a decision, and otherwise its description.
 fn event(scene: &Scene, explained: Seq) -> Html {
-    let card = why::card(scene, explained);
+    let card = decision_card::card(scene, explained);
     if card != html! {} {
         return card;
     }

@@ -1,7 +1,7 @@
 //! The inspector of a control node: persistent and volatile state, its last decision, and actions.
 
 use super::parts::{action_buttons, fact, heading, node_actions};
-use super::why;
+use super::decision_card;
 use crate::state::Scene;
 use switchyard::consensus::{ControlPolicy, Datum, Details, ReplicaSet, Role};
 use switchyard::ids::{ReplicaId, Seq};
@@ -77,7 +77,7 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
             }
             <section>
                 <h3>{ scene.translate(Text::Why) }</h3>
-                { for decisions(scene, id).into_iter().map(|seq| why::card(scene, seq)) }
+                { for decisions(scene, id).into_iter().map(|seq| decision_card::card(scene, seq)) }
             </section>
         </>
     }

@@ -2,7 +2,7 @@
 
 use super::funnel::placement_preview;
 use super::parts::{fact, heading};
-use super::why;
+use super::decision_card;
 use crate::state::{Command, Scene};
 use switchyard::clock::Time;
 use switchyard::ids::{Seq, TaskId};
@@ -105,7 +105,7 @@ pub(super) fn reasons(scene: &Scene, events: &[Seq]) -> Html {
     if past.is_empty() {
         return html! { <p class="soft">{ scene.translate(Text::NoWhyYet) }</p> };
     }
-    html! { { for past.into_iter().rev().take(DECISIONS).map(|seq| why::card(scene, seq)) } }
+    html! { { for past.into_iter().rev().take(DECISIONS).map(|seq| decision_card::card(scene, seq)) } }
 }
 
 /// Returns whether the event `seq` is a decision that has already happened.

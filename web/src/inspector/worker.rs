@@ -2,7 +2,7 @@
 
 use super::container::container_rows;
 use super::parts::{action_buttons, fact, heading, node_actions, tasks};
-use super::why;
+use super::decision_card;
 use crate::state::Scene;
 use switchyard::ids::{NodeId, Seq};
 use switchyard::trace::EventKind;
@@ -86,7 +86,7 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
             }
             <section>
                 <h3>{ scene.translate(Text::Why) }</h3>
-                { for decisions(scene, id).into_iter().map(|seq| why::card(scene, seq)) }
+                { for decisions(scene, id).into_iter().map(|seq| decision_card::card(scene, seq)) }
             </section>
         </>
     }

@@ -6,18 +6,18 @@
 //! | --- | --- |
 //! | [`crate::background::cluster`] | questions and answers |
 //! | `choices` | the user's selections, and the query built from them |
-//! | `view`, `head` | the component that sends queries to the worker; its tabs and its buttons |
-//! | `why`, `what_if`, `capacity`, `share` | the answers |
+//! | `view`, `header` | the component that sends queries to the worker; its tabs and its buttons |
+//! | `pending`, `what_if`, `capacity`, `share` | the answers |
 //! | `parts`, `chinese` | shared components; the core's phrases in Chinese |
 
 mod choices;
 mod chinese;
 mod parts;
-mod why;
+mod pending;
 mod what_if;
 mod capacity;
 mod share;
-mod head;
+mod header;
 mod view;
 
 use crate::browser;

@@ -4,14 +4,14 @@
 //! Hovering over an event shows its causal past and future as a light cone, and its chain of causes. The canvas is repainted on every animation frame during playback; no frames are requested while paused. The diagram is a single tab stop: arrow keys move between events, and the focused event is described in text.
 
 mod paint;
-mod point;
+mod hit_test;
 
 use crate::browser::{self, ResizeWatcher};
 use crate::state::{Command, Scene, Selected, about_attribute};
 use crate::widgets::animation_frame::AnimationFrame;
 use crate::widgets::colour::Colours;
 use paint::{AXIS, Canvas, Picture};
-use point::ArrowTarget;
+use hit_test::ArrowTarget;
 use switchyard::causality::{Chain, Cone, chain, cone};
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::Seq;

@@ -3,7 +3,7 @@
 use super::roving_focus;
 use crate::browser;
 use crate::state::{Command, Scene, Selected, Ui, about_attribute};
-use crate::widgets::mirror::{Mirrored, mirror};
+use crate::widgets::reconcile::{Mirrored, mirror};
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard_diagram::svg::{Colour, Element, FONT_FAMILY, SvgBuilder, number};
 use switchyard_picture::frame::Frame;

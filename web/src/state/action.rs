@@ -3,7 +3,7 @@
 //! An action that would have no effect is disabled: it yields a localised reason instead of a command.
 
 mod node;
-mod past;
+mod history;
 mod service;
 
 pub use node::input_command;
@@ -22,7 +22,7 @@ use node::{
     UNSYNCED_WRITES, add_control, add_worker, allowed_command, crash_leader, full_speed, impair, isolate, joint_change,
     lying_disk, on_node, on_replica, on_worker, partition_halves, slow,
 };
-use past::{compare, jump, redo, undo};
+use history::{compare, jump, redo, undo};
 use service::{roll_out, scale};
 use switchyard::clock::Time;
 use switchyard::ids::Seq;

@@ -6,7 +6,7 @@
 //!
 //! The newest autosave of a closed tab is offered once, within a day. It is offered to a page whose URL has no run, or whose URL equals the closed tab's but lacks some of its state (a reload after a crash). The first user action dismisses the offer. The last few autosaves remain in the saved runs dialog, listed as unsaved, for a month. Saving a run or starting another leaves nothing to offer.
 
-pub mod alive;
+pub mod tab_locks;
 pub mod file;
 pub mod import;
 pub mod store;

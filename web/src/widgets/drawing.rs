@@ -1,6 +1,6 @@
 //! An SVG container whose content is drawn by a callback and redrawn on resize. The style sheet or the caller sets the size.
 
-use super::mirror::{Mirrored, mirror};
+use super::reconcile::{Mirrored, mirror};
 use crate::browser;
 use std::rc::Rc;
 use switchyard_diagram::svg::{Area, Colour, SvgBuilder};

@@ -1,9 +1,9 @@
 //! Bin packing: pack items into the fewest bins of equal capacity.
 //!
-//! Fit heuristics give an initial packing, and Martello and Toth's L2 gives a lower bound. If they differ, column generation (`columns`) solves the linear relaxation over all bin patterns. Its bound is nearly always the optimum, and rounding its solution step by step yields packings. Any remaining gap is closed by a bin-by-bin search (`completion`). Items of equal size are grouped into one *kind* with a count.
+//! Fit heuristics give an initial packing, and Martello and Toth's L2 gives a lower bound. If they differ, column generation (`column_generation`) solves the linear relaxation over all bin patterns. Its bound is nearly always the optimum, and rounding its solution step by step yields packings. Any remaining gap is closed by a bin-by-bin search (`completion`). Items of equal size are grouped into one *kind* with a count.
 
 mod bounds;
-mod columns;
+mod column_generation;
 mod completion;
 
 use super::fit::{Fit, Order, bins, pack};
@@ -146,7 +146,7 @@ fn minimise_bins(
     bound: usize,
     meter: &mut StepMeter,
 ) -> (Option<Vec<Pattern>>, usize) {
-    let (mut better, mut bound) = columns::round(kinds, best_bins, bound, meter);
+    let (mut better, mut bound) = column_generation::round(kinds, best_bins, bound, meter);
     // Count up from the lower bound: the first feasible number of bins is the optimum.
     while bound < better.as_ref().map_or(best_bins, Vec::len) {
         match completion::complete(kinds, bound, meter) {

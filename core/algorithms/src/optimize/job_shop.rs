@@ -5,7 +5,7 @@
 mod schedule;
 mod tabu;
 mod windows;
-mod edges;
+mod edge_finding;
 mod branch;
 
 use super::{Best, Budget, Search, StepMeter};

@@ -1,7 +1,7 @@
 //! The remedy of last resort for a pending pod: adding a node.
 
 use super::{Remedy, TRIALS_MAX, Trial, at_least};
-use crate::gate::{Gate, Verdict};
+use crate::filter::{Gate, Verdict};
 use crate::node;
 use crate::pod::{Controller, Pod};
 use crate::resource::{CPU, MEMORY, is_physical};

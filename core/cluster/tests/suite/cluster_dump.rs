@@ -4,14 +4,14 @@
 
 mod reading;
 mod rules;
-mod why;
+mod explanation;
 mod volumes;
 mod admission;
-mod both_ways;
+mod simulation_agreement;
 mod status;
 mod rollouts;
 mod what_if;
-mod room;
+mod capacity;
 mod sharing;
 mod recorded;
 

@@ -1,8 +1,8 @@
 //! Tests that parse the generated SVG and check its geometry and text.
 
 mod samples;
-mod seen;
-mod stories;
+mod svg_helpers;
+mod captions;
 mod operations;
 mod messages;
 mod pictures;

@@ -1,7 +1,7 @@
 //! Space-time diagrams.
 
 use crate::samples::{STALE, elections, timed};
-use crate::seen::{at, parse, part, path, rect, stop, words};
+use crate::svg_helpers::{at, parse, part, path, rect, stop, words};
 use switchyard_diagram::View::Messages;
 use switchyard_diagram::{Judged, Mark, Message, Recording, Scale, Severity, Text, read};
 

@@ -1,7 +1,7 @@
 //! Tests of the diagram that draws a history's operations as bars.
 
 use crate::samples::{STALE, TWO_KEYS, UNFENCED, WRITE_SKEW, judged, register, timed};
-use crate::seen::{self, all, at, number, parse, part, rect, stop, words};
+use crate::svg_helpers::{self, all, at, number, parse, part, rect, stop, words};
 use switchyard_diagram::View::Operations;
 use switchyard_diagram::{Judged, Options, Recording, Severity, Span, text};
 
@@ -16,7 +16,7 @@ fn order_numbers_lie_on_their_bars_above_the_matching_value() {
     assert!(numbers.is_sorted(), "{numbers:?}");
     for (index, x) in numbers.into_iter().enumerate() {
         let bar = stop(&document, index);
-        let seen::Bounds { left, right, .. } = rect(stop(&document, index));
+        let svg_helpers::Bounds { left, right, .. } = rect(stop(&document, index));
         assert!(left <= x);
         assert!(x <= right);
         assert!(drawing.stops[index].sentence.contains(&format!("Number {} ", index + 1)));
@@ -24,7 +24,7 @@ fn order_numbers_lie_on_their_bars_above_the_matching_value() {
         assert!(words(bar)[0].ends_with(&value.to_string()), "{:?} over {value}", words(bar));
     }
     assert_eq!(drawing.stops[10].sentence, "B: read 2, from 71 ms to 83 ms. It fits nowhere.");
-    let line = seen::path(part(&document, "line").unwrap())[0];
+    let line = svg_helpers::path(part(&document, "line").unwrap())[0];
     assert!((line - rect(stop(&document, 10)).right).abs() < 0.2);
 }
 
@@ -42,7 +42,7 @@ fn narrower_pictures_drop_labels_first_and_then_order_numbers() {
         assert!(all(part(&document, "band").unwrap(), "rect").count() > 30);
         assert!(part(&document, "culprit").is_some());
         assert!(words(document.root()).contains(&"read 1".to_owned()), "{width}");
-        assert!((0..100).map(|id| rect(stop(&document, id))).all(|seen::Bounds { left, right, .. }| right - left >= 3.0));
+        assert!((0..100).map(|id| rect(stop(&document, id))).all(|svg_helpers::Bounds { left, right, .. }| right - left >= 3.0));
     }
     stages.dedup();
     assert_eq!(stages, [(true, true), (false, true), (false, false)]);

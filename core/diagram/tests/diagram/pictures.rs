@@ -1,7 +1,7 @@
 //! Properties of every picture.
 
 use crate::samples::{self, Dice, curve, judged};
-use crate::seen::{all, assert_is_tidy, parse, words};
+use crate::svg_helpers::{all, assert_is_tidy, parse, words};
 use switchyard_diagram::{
     Judged, Language, Mark, Message, Options, Recording, Scale, Severity, Span, Text, Theme, ViolatedProperty,
 };

@@ -1,9 +1,9 @@
 //! Solvers for exercises on session guarantees, causal consistency, staleness and transaction anomalies.
 
-use super::linear::holds;
+use super::linearizability::holds;
 use super::{JsonInput, Problem};
 use crate::causal::Causal;
-use crate::read::words::{self, Verb};
+use crate::read::verbs::{self, Verb};
 use crate::session::Guarantee;
 use crate::transactions::{self, Isolation, VersionOrder};
 use crate::verdict::{Anomaly, Finding};
@@ -157,7 +157,7 @@ pub(super) fn anomalies(case: &JsonInput) -> Result<Json, Problem> {
 }
 
 pub(super) fn is_write(verb_input: &JsonInput) -> Result<bool, Problem> {
-    match words::verb(verb_input.text()?) {
+    match verbs::verb(verb_input.text()?) {
         Ok((verb @ (Verb::Read | Verb::Write), _)) => Ok(verb == Verb::Write),
         _ => Err(verb_input.expected_error("read or write")),
     }

@@ -1,6 +1,6 @@
 //! Pairs call events with their responses. A client has one pending call at a time; if it calls again, the first call stays unanswered.
 
-use super::words::{self, Verb};
+use super::verbs::{self, Verb};
 use crate::history::NameInterner;
 use crate::{Action, History, Model, Operation, Outcome, Place, Value};
 
@@ -46,7 +46,7 @@ impl HistoryBuilder {
         if let (Action::Transaction(accesses), Outcome::Ok(answer)) = (&mut operation.action, &mut outcome)
             && *answer != Value::Nil
         {
-            *accesses = words::accesses(&std::mem::take(answer))?;
+            *accesses = verbs::accesses(&std::mem::take(answer))?;
         }
         operation.answered = (outcome != Outcome::Unknown).then_some(time);
         operation.outcome = outcome;

@@ -4,7 +4,7 @@
 
 use super::edn::{Reader, atom};
 use super::events::{Call, HistoryBuilder};
-use super::words::{self, Verb};
+use super::verbs::{self, Verb};
 use super::{START, with_operations};
 use crate::{Error, History, Model, Outcome, Place, Value};
 
@@ -69,7 +69,7 @@ pub(super) fn read_log(text: &str, left_out: &mut Vec<usize>) -> Result<History,
         if !process.ends_with(char::is_alphanumeric) {
             return Err(position.error("this event has no process: expected its client before its type"));
         }
-        let verb = words::verb(word).map_err(|message| position.error(message))?;
+        let verb = verbs::verb(word).map_err(|message| position.error(message))?;
         // An error may follow the value or replace it.
         let value = match kind {
             Kind::Invoke | Kind::Ok if !rest.trim().is_empty() => {
@@ -112,11 +112,11 @@ fn event_of_map(mut map: Value, position: Place) -> Result<Option<Event>, String
     let word = match map.field("f") {
         Some(Value::Text(word)) => word,
         // Elle ignores `:f`, so its histories may omit it.
-        _ if words::accesses(&value).is_ok() => "txn",
+        _ if verbs::accesses(&value).is_ok() => "txn",
         _ => return Err("this event has no :f: expected its operation, such as :read".to_owned()),
     };
     let time = if let Value::Int(time) = time { Some(time).filter(|time| *time < i64::MAX) } else { None };
-    Ok(Some(Event { process, kind, verb: words::verb(word)?, key, value, time, place: position }))
+    Ok(Some(Event { process, kind, verb: verbs::verb(word)?, key, value, time, place: position }))
 }
 
 /// Assigns a separate client to each operation without a `:process`. Elle's examples name no clients, because cycle detection needs none.

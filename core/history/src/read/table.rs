@@ -6,7 +6,7 @@ mod cells;
 mod times;
 
 use super::edn;
-use super::words::{self, Verb};
+use super::verbs::{self, Verb};
 use crate::history::NameInterner;
 use crate::{Error, History, Model, Operation, Outcome, Value};
 use cells::Cell;
@@ -69,7 +69,7 @@ fn columns(rows: &[Vec<Cell>]) -> Result<(Columns, &[Vec<Cell>]), Error> {
     let titles = rows.iter().take_while(is_title).count();
     let rows = if titles < rows.len() { &rows[titles..] } else { rows };
     let Some((first, rest)) = rows.split_first() else { return Ok((Columns { indices: [None; 7], width: 0 }, rows)) };
-    if first.len() >= cells::CELLS_MIN && words::verb(&first[OPERATION].text).is_ok() {
+    if first.len() >= cells::CELLS_MIN && verbs::verb(&first[OPERATION].text).is_ok() {
         return Ok((Columns { indices: [Some(0), Some(1), Some(2), Some(3), Some(4), Some(5), None], width: 6 }, rows));
     }
     // A unit may follow the name: `called (ms)`, `start_ms`.
@@ -139,7 +139,7 @@ impl Row {
             return Err(client.place.error("this row has no client: expected a name or a number"));
         }
         let plain: String = operation.text.trim_end_matches('.').chars().map(times::to_half_width).collect();
-        let verb = words::verb(&plain).map_err(|message| operation.place.error(message))?;
+        let verb = verbs::verb(&plain).map_err(|message| operation.place.error(message))?;
         Ok(Self { client, verb, key, value, called, answered, result })
     }
 

@@ -3,7 +3,7 @@
 mod random;
 mod cases;
 mod order;
-mod weaker;
+mod weak_models;
 mod transactions;
 mod registers;
 mod reading;

@@ -2,7 +2,7 @@
 
 use super::restart;
 use super::text::integer;
-use crate::assumed::NODE_COUNT;
+use crate::defaults::NODE_COUNT;
 use crate::quantity::parse_memory;
 use crate::tree::{Ignored, field, labels, note_unused_keys, one_of, read, read_each, text, unexpected};
 use switchyard_base::hint::short;

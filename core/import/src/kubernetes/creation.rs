@@ -8,7 +8,7 @@ use super::pod::{ConvertedService, set_demand};
 use super::quota::{self, Quota, QuotaCharge};
 use super::resource::amount;
 use super::{Context, NamespacedService};
-use crate::assumed;
+use crate::defaults;
 use switchyard_algorithms::kube::{Effect, Node, PodTemplate, Taint};
 use switchyard_base::hint::short;
 use switchyard_scenario::{ServiceKind, ServiceSpec};
@@ -56,7 +56,7 @@ fn admit(converted: &mut ConvertedService, quotas: &mut [Quota], cx: &mut Contex
     let ConvertedService { service, next_pod: AdmittedPod { template, charge, denial, .. }, existing_pods, .. } = converted;
     let is_job = service.kind == ServiceKind::Job;
     let wanted = match service.kind {
-        ServiceKind::Daemon if cx.nodes.is_empty() => assumed::NODE_COUNT.into(),
+        ServiceKind::Daemon if cx.nodes.is_empty() => defaults::NODE_COUNT.into(),
         ServiceKind::Daemon => cx.nodes.values().filter(|node| gets_daemon(node, template)).count(),
         _ if is_job && denial.is_none() => service.replicas.min(service.parallelism.unwrap_or(u16::MAX)).into(),
         _ => service.replicas.into(),

@@ -4,7 +4,7 @@ use super::Context;
 use super::object::Object;
 use super::pod::{ConvertedService, from_spec, read_spec};
 use super::workload::{replica_count, template};
-use crate::assumed;
+use crate::defaults;
 use crate::tree::{entries, field, flag, items, note_unused_keys, read, required, text, whole_number};
 use switchyard_base::clock::Duration;
 use switchyard_base::yaml::{Node, ReadError};
@@ -89,7 +89,7 @@ fn apply_suspend(parts: &mut [ConvertedService], spec: &Node, cx: &mut Context) 
 pub fn make_job(converted: &mut ConvertedService, pods: u16) {
     let service = &mut converted.service;
     service.kind = ServiceKind::Job;
-    service.work = Some(assumed::JOB_DURATION);
+    service.work = Some(defaults::JOB_DURATION);
     service.replicas = pods;
     if service.restart.policy != Some(RestartPolicy::OnFailure) {
         // A pod that is never restarted is replaced by another, after 10 s, 20 s, ... 360 s.

@@ -7,7 +7,7 @@ use super::pod::scenario_amounts;
 use super::spec::{NOT_READY, UNREACHABLE};
 use super::value::{at, condition, is_condition_true, own_labels, quantities};
 use super::{Context, DEFAULT_POD_CAPACITY, ENTRIES_MAX, read_list};
-use crate::assumed;
+use crate::defaults;
 use crate::tree::{field, flag, read, text};
 use switchyard_algorithms::kube::{Effect, HOSTNAME, Node, Taint};
 use switchyard_base::yaml::ReadError;
@@ -44,7 +44,7 @@ pub fn read_node(object: &Object) -> Result<Node, ReadError> {
 /// Converts a Node object to a scenario's `NodeSpec`. Also stores the node in `cx`, since pods refer to its name and taints.
 pub(super) fn node(object: &Object, cx: &mut Context) -> Result<NodeSpec, ReadError> {
     let mut node = read_node(object)?;
-    assumed::label_as_kubelet(&mut node.labels);
+    defaults::label_as_kubelet(&mut node.labels);
     let amounts = scenario_amounts(&mut node.allocatable.iter().map(|(name, amount)| (name.as_str(), *amount)));
     let images = read(object.node, "status", |status| read_list(status, "images", |image| read_list(image, "names", text)))?;
     let name = node.name.clone();
@@ -59,9 +59,9 @@ pub(super) fn node(object: &Object, cx: &mut Context) -> Result<NodeSpec, ReadEr
     let spec = NodeSpec {
         name: Some(name.clone()),
         labels,
-        cpu: amounts.cpu.unwrap_or(assumed::HOST_CAPACITY.cpu),
-        memory: amounts.memory.unwrap_or(assumed::HOST_CAPACITY.memory),
-        disk: amounts.disk.unwrap_or(assumed::HOST_CAPACITY.disk),
+        cpu: amounts.cpu.unwrap_or(defaults::HOST_CAPACITY.cpu),
+        memory: amounts.memory.unwrap_or(defaults::HOST_CAPACITY.memory),
+        disk: amounts.disk.unwrap_or(defaults::HOST_CAPACITY.disk),
         extended: amounts.extended,
         containers: node.pods_max,
         taints: node.taints.iter().map(scenario_taint).collect(),

@@ -7,7 +7,7 @@ use super::resource::amount;
 use super::spec::{PodSpec, require_node};
 use super::value::{at, condition, is_condition_true, list_at, text_at};
 use super::{Context, constraints};
-use crate::assumed;
+use crate::defaults;
 use crate::quantity::MEBIBYTE;
 use crate::tree::{field, note_unused_keys, one_of, read, required};
 use switchyard_base::clock::Duration;
@@ -186,10 +186,10 @@ fn service(name: String, node: &Node, spec: &PodSpec, cx: &mut Context) -> Resul
     Ok(ServiceSpec {
         name,
         replicas: 1,
-        start: assumed::START_DELAY,
+        start: defaults::START_DELAY,
         image: Image {
             name: spec.amounts.containers[0].amounts.image.clone(),
-            size: assumed::IMAGE_MB * containers as f64,
+            size: defaults::IMAGE_MB * containers as f64,
         },
         startup: slowest(probes(node, "startupProbe")?),
         liveness: probes(node, "livenessProbe")?.into_iter().next(),

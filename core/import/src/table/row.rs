@@ -5,7 +5,7 @@ mod bursts;
 use super::calendar::{self, DAY, HOUR};
 use super::columns::Columns;
 use super::number::{self, NumberError, NumberFormat, SeparatorRole};
-use super::remarks::Remark;
+use super::notes::Remark;
 use super::sheet::is_comment;
 use super::survey::{Epoch, Survey};
 use csv::StringRecord;

@@ -3,7 +3,7 @@
 use super::calendar::{self, DAY, Date, DateOrder, HOUR};
 use super::columns::Columns;
 use super::number::{NumberFormat, SeparatorRole};
-use super::programs;
+use super::log_formats;
 use super::row::is_placeholder;
 use super::sheet::{Separator, Sheet};
 use super::slurm::SlurmTable;
@@ -58,7 +58,7 @@ impl Survey {
             first_rows.first().filter(|row| sheet.columns.take_units(row)).and_then(|row| Some(row.position()?.line()));
         let ids: Vec<_> = first_rows.iter().filter_map(|row| Some(cell(row, &sheet.columns, "id")?.to_owned())).collect();
         let mut slurm = SlurmTable::of(&sheet.header, &mut sheet.columns, &ids);
-        let is_log = slurm.is_some() || programs::recognise(&sheet.header, &mut sheet.columns);
+        let is_log = slurm.is_some() || log_formats::recognise(&sheet.header, &mut sheet.columns);
         let needs_instants = slurm.is_some() || !sheet.columns.has("length");
         let has_only_starts = is_log && sheet.columns.position_of("start") == sheet.columns.position_of("arrival");
         // If the table also has a length, the start and end are results of a solved exercise.

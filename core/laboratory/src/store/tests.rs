@@ -2,7 +2,7 @@
 
 mod builtins;
 mod files;
-mod promises;
+mod guarantees;
 mod search;
 
 use super::{BUILTINS, Counterexample, Store};

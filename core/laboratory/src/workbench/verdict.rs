@@ -1,6 +1,6 @@
 //! The verdict on a run, from the checkers' findings, a challenge's thresholds and the recorded messages.
 
-use super::carriers::LostValue;
+use super::lost_value::LostValue;
 use super::clients::is_exception;
 use super::{Run, Thresholds, count};
 use std::collections::BTreeMap;

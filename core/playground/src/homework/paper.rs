@@ -1,7 +1,7 @@
 //! The pages of homework: a student's sheet with blanks, and the same page with the answers and their working.
 
 use super::choices::{Choice, Fraction};
-use super::{Homework, Sheet, mean_weighted_turnaround, walk, weighted_turnaround};
+use super::{Homework, Sheet, mean_weighted_turnaround, variant_search, weighted_turnaround};
 use crate::jobs::table::{Column, number, rows_of};
 use crate::jobs::{Discipline, Job, JobSet, Level, Method, Schedule, Solution, Times};
 use crate::markup::{Lang, Markup, element, row, table, text};
@@ -274,7 +274,7 @@ fn worked_solution(lang: Lang, set: &JobSet, schedule: &Schedule) -> Vec<Markup>
     };
     let count = jobs.len();
     // Show two more decimals than the table has.
-    let unit = (10_u64.pow(walk::time_step(set).ilog10()) / 100).max(1);
+    let unit = (10_u64.pow(variant_search::time_step(set).ilog10()) / 100).max(1);
     let mean = |metric: fn(&Times) -> Duration| {
         let sum = schedule.times.iter().map(|times| metric(times).0).sum();
         format!("{} ÷ {count} {}", number(sum), format_result(schedule.mean(metric), unit))

@@ -2,7 +2,7 @@
 
 use super::hash::{CRC32, RingHash};
 use super::ring::{POINTS_MAX, Ring};
-use super::walk::in_service;
+use super::hash_fallback::in_service;
 use super::{BalancePolicy, Key, NodeState, bounded_load, ketama, ring_hash};
 use switchyard_base::ids::NodeId;
 

@@ -3,7 +3,7 @@
 //! Lamping and Veach, *A Fast, Minimal Memory, Consistent Hash Algorithm* (2014). Going from n to n + 1 buckets, a key either stays or moves to the new bucket, with the probability 1 / (n + 1) that keeps them even. The price is that buckets are numbered, so only the last can be removed without moving other keys. The buckets are the nodes in service in ID order, and removing any but the last renumbers the later ones. The key is hashed by xxHash64. An ineligible node keeps its bucket; its keys are rehashed with the attempt number as seed, and after 20 attempts go to the next eligible bucket. Weights are ignored.
 
 use super::hash::xxhash64;
-use super::walk::{first_eligible, in_service};
+use super::hash_fallback::{first_eligible, in_service};
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{Entry, Measure};

@@ -4,7 +4,7 @@
 
 use super::hash::CRC32;
 use super::ring::{POINTS_MAX, Point, Ring};
-use super::walk::{MemberSnapshot, first_eligible, in_service};
+use super::hash_fallback::{MemberSnapshot, first_eligible, in_service};
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{Entry, Measure};

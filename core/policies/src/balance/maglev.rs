@@ -3,7 +3,7 @@
 //! Eisenbud et al., *Maglev: A Fast and Reliable Software Network Load Balancer* (NSDI 2016), section 3.4. With a prime number M of slots, a node prefers the slots (offset + j × skip) mod M for j = 0, 1, ..., where offset = h₁(name) mod M and skip = h₂(name) mod (M − 1) + 1. In a fixed order, each node claims its next preferred slot that is still free, until the table is full. Slot counts differ by at most one. Most slots keep their node when nodes come and go, though fewer than on a hash ring, so the disruption is not minimal. As in Envoy, nodes take turns in name order, h₁ and h₂ are xxHash64 with seeds 0 and 1, and a node's number of turns relative to the heaviest node is proportional to its weight. The table holds the nodes believed to be up; a node without free capacity is skipped for the next slot.
 
 use super::hash::xxhash64;
-use super::walk::{MemberSnapshot, first_eligible};
+use super::hash_fallback::{MemberSnapshot, first_eligible};
 use super::{Balancer, Context, NodeState, Request};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;

@@ -4,7 +4,7 @@
 
 use super::hash::CRC32;
 use super::smooth_weighted_round_robin::RoundRobinState;
-use super::walk::in_service;
+use super::hash_fallback::in_service;
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{Entry, Measure};

@@ -4,7 +4,7 @@
 
 use super::cone::send_seq;
 use super::kinds::{can_cause, is_arrival, is_fault, is_not_in_transit, may_be_input};
-use super::silence::{Reason, events_before, explain_campaign, explain_death, explain_loss};
+use super::omission::{Reason, events_before, explain_campaign, explain_death, explain_loss};
 use crate::session::Session;
 use serde::Serialize;
 use switchyard_base::ids::{ContainerId, Seq, TaskId};

@@ -1,7 +1,7 @@
 //! Renders an experiment, a history or a trace as a diagram (`switchyard draw`), and an experiment as text (`switchyard run`).
 
 use super::{Source, format_output, open, without_scenarios};
-use crate::cli::made_by::MadeBy;
+use crate::cli::provenance::MadeBy;
 use crate::cli::{EXIT_NO, check, output};
 use anyhow::{Context as _, Error, Result};
 use clap::Args;

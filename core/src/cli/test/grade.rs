@@ -1,6 +1,6 @@
 //! Tests a program against a challenge for `switchyard grade`, without printing anything or saving files.
 
-use super::bench::ProgramRunner;
+use super::runner::ProgramRunner;
 use super::cluster::Clock;
 use super::program::Program;
 use anyhow::{Result, bail};

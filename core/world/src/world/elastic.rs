@@ -7,7 +7,7 @@
 //! | `endpoints` | the containers that serve a class |
 //! | `horizontal` | the horizontal autoscaler, which turns measurements into a replica count |
 //! | `pools` | provisioning of pool nodes, and reclaiming of spot nodes |
-//! | `shrink` | removal of nodes that are unneeded or too expensive |
+//! | `scale_down` | removal of nodes that are unneeded or too expensive |
 //! | `controllers` | the view of what both autoscalers are doing |
 //! | `store` | the copies of shards, and reads |
 //! | `migration` | moving shard replicas to their target nodes |
@@ -17,7 +17,7 @@
 mod endpoints;
 mod horizontal;
 mod pools;
-mod shrink;
+mod scale_down;
 mod controllers;
 mod store;
 mod migration;

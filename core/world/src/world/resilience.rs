@@ -7,7 +7,7 @@
 //! | `callers` | the clients of each source with their guards; closed loops |
 //! | `requests` | the life of a request: attempts, timeouts, retries, the answer |
 //! | `calls` | the requests that an attempt makes to other tiers |
-//! | `tally` | the metrics that clients observe |
+//! | `client_metrics` | the metrics that clients observe |
 //! | `outage` | the seconds of outage |
 //! | `stalls`, `backlog` | open requests that cannot make progress, and those that pile up under overload |
 //! | `serving` | the server's side: admission, deadlines, errors |
@@ -16,12 +16,12 @@
 //! | `alarms` | rules over metrics |
 //! | `redundancy`, `availability` | units that fail, repair crews and spares; measured and predicted availability |
 //! | `inputs` | the inputs that change these parts during a run |
-//! | `insight` | the inner state of guards and detectors, for visualisation |
+//! | `introspection` | the inner state of guards and detectors, for visualisation |
 
 mod callers;
 mod requests;
 mod calls;
-mod tally;
+mod client_metrics;
 mod outage;
 mod stalls;
 mod backlog;
@@ -33,9 +33,9 @@ mod alarms;
 mod redundancy;
 mod availability;
 mod inputs;
-mod insight;
+mod introspection;
 
-pub use insight::Clients;
+pub use introspection::Clients;
 pub use redundancy::UnitState;
 
 use super::elastic::Elastic;
@@ -59,7 +59,7 @@ pub(super) struct Resilience {
     requests: AscendingMap<RequestId, requests::Request>,
     attempts: AscendingMap<TaskId, requests::Attempt>,
     next_request: u32,
-    tally: tally::ClientTally,
+    tally: client_metrics::ClientTally,
     /// The admission rules by layer.
     admission_rules: Vec<serving::AdmissionRules>,
     errors: Errors,

@@ -9,7 +9,7 @@ mod disciplines;
 mod expect;
 mod growth;
 mod labelled;
-mod lying;
+mod lying_disk;
 mod predicting;
 mod probes;
 mod random_services;

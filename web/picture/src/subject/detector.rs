@@ -6,7 +6,7 @@ mod traffic;
 mod circle;
 mod curve;
 mod units;
-mod words;
+mod captions;
 #[cfg(test)]
 mod tests;
 
@@ -23,7 +23,7 @@ use switchyard::view::AvailabilityFigures;
 use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
 
 pub const PICTURE: Picture =
-    Picture { draw, main, main_height: super::MAIN_TALL, caption: words::caption, describe: words::describe, knob };
+    Picture { draw, main, main_height: super::MAIN_TALL, caption: captions::caption, describe: captions::describe, knob };
 
 /// Each detector's key, its most important parameter, and preset values for that parameter. Durations are in seconds.
 const KEY_PARAMS: [(&str, &str, &[f64]); 5] = [

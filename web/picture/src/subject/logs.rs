@@ -6,7 +6,7 @@ mod grid;
 mod table;
 mod row;
 mod cell;
-mod words;
+mod captions;
 #[cfg(test)]
 mod tests;
 
@@ -19,8 +19,8 @@ pub const PICTURE: Picture = Picture {
     draw: table::draw,
     main: table::draw,
     main_height: super::MAIN_TALL,
-    caption: words::caption,
-    describe: words::describe,
+    caption: captions::caption,
+    describe: captions::describe,
     knob,
 };
 

@@ -7,7 +7,7 @@ mod bins;
 mod schedule;
 mod bars;
 mod gangs;
-mod words;
+mod captions;
 mod knob;
 #[cfg(test)]
 mod tests;
@@ -21,8 +21,8 @@ pub const PICTURE: Picture = Picture {
     draw,
     main,
     main_height: super::MAIN_TALL,
-    caption: words::caption,
-    describe: words::describe,
+    caption: captions::caption,
+    describe: captions::describe,
     knob: knob::of,
 };
 

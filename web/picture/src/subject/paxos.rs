@@ -5,8 +5,8 @@
 mod decree;
 mod stage;
 mod nodes;
-mod ladder;
-mod words;
+mod ballots;
+mod captions;
 #[cfg(test)]
 mod tests;
 
@@ -21,7 +21,7 @@ use switchyard::scenario::{Input, Scenario};
 use switchyard_diagram::svg::SvgBuilder;
 
 pub const PICTURE: Picture =
-    Picture { draw, main, main_height: super::MAIN_TALL, caption: words::caption, describe: words::describe, knob };
+    Picture { draw, main, main_height: super::MAIN_TALL, caption: captions::caption, describe: captions::describe, knob };
 
 /// Returns the time at which the latest decree's value was chosen, if it has been.
 pub fn chosen_at(frame: &crate::frame::Frame) -> Option<Time> {
@@ -34,17 +34,17 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     if area.width >= 900.0 {
         let (stage, side) = area.split_left(area.width - (0.26 * area.width).max(290.0) - 2.0 * GAP, 2.0 * GAP);
         stage::draw(svg, canvas, &decree, stage);
-        ladder::draw_with_verdict(svg, canvas, &decree, side);
+        ballots::draw_with_verdict(svg, canvas, &decree, side);
         return area.height;
     }
     let (verdict, rest) = area.split_top(if area.height < 440.0 { 28.0 } else { 48.0 }, 6.0);
-    ladder::verdict(svg, canvas, &decree, verdict);
+    ballots::verdict(svg, canvas, &decree, verdict);
     if canvas.is_low() || !canvas.is_narrow() && area.height < 500.0 {
         stage::draw(svg, canvas, &decree, rest);
     } else {
         let (stage, below) = rest.split_top(rest.height - (0.4 * area.height - 92.0).max(86.0), 8.0);
         stage::draw(svg, canvas, &decree, stage);
-        ladder::draw_alone(svg, canvas, &decree, below);
+        ballots::draw_alone(svg, canvas, &decree, below);
     }
     area.height
 }

@@ -7,7 +7,7 @@ mod model;
 mod score;
 mod ready;
 mod chart;
-mod words;
+mod captions;
 mod knob;
 #[cfg(test)]
 mod tests;
@@ -21,8 +21,8 @@ pub const PICTURE: Picture = Picture {
     draw,
     main,
     main_height: super::MAIN_ROW,
-    caption: words::caption,
-    describe: words::describe,
+    caption: captions::caption,
+    describe: captions::describe,
     knob: knob::knob,
 };
 

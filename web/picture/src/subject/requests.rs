@@ -6,9 +6,9 @@ mod model;
 mod gauge;
 mod cards;
 mod station;
-mod pipe;
+mod pipeline;
 mod charts;
-pub(super) mod words;
+pub(super) mod captions;
 pub(super) mod knob;
 #[cfg(test)]
 mod tests;
@@ -24,8 +24,8 @@ pub const PICTURE: Picture = Picture {
     draw,
     main,
     main_height: super::MAIN_ROW,
-    caption: words::caption,
-    describe: words::describe,
+    caption: captions::caption,
+    describe: captions::describe,
     knob: knob::knob,
 };
 
@@ -64,7 +64,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let shown = model.layers.iter().take(rows - 1).chain(model.layers.last());
     let gap = if area.height > rows as f64 * (ROW + 6.0) { 6.0 } else { 0.0 };
     for (row, layer) in shown.enumerate() {
-        pipe::draw(svg, canvas, &model, layer, area.cell(row, [1, rows], gap));
+        pipeline::draw(svg, canvas, &model, layer, area.cell(row, [1, rows], gap));
     }
     canvas.area.height
 }
@@ -74,7 +74,7 @@ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let model = Model::of(canvas.frame, canvas.lang);
     let area = canvas.area.split_top(MAIN_HEIGHT, 0.0).0;
     if let Some(layer) = model.layers.first() {
-        pipe::draw(svg, canvas, &model, layer, area);
+        pipeline::draw(svg, canvas, &model, layer, area);
     }
     area.height
 }

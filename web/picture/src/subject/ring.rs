@@ -6,11 +6,11 @@ mod owners;
 mod keys;
 mod shards;
 mod dots;
-mod wheel;
+mod hash_ring;
 mod grids;
 mod rows;
 mod loads;
-mod words;
+mod captions;
 #[cfg(test)]
 mod tests;
 
@@ -26,7 +26,7 @@ use switchyard::scenario::{Input, Scenario};
 use switchyard_diagram::svg::{Area, SvgBuilder};
 
 pub const PICTURE: Picture =
-    Picture { draw, main, main_height: super::MAIN_TALL, caption: words::caption, describe: words::describe, knob };
+    Picture { draw, main, main_height: super::MAIN_TALL, caption: captions::caption, describe: captions::describe, knob };
 
 /// Returns the owners of the shards or keys, or `None` if nothing has an owner.
 fn owners_of(frame: &Frame) -> Option<Rc<Owners>> {
@@ -80,7 +80,7 @@ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 
 fn draw_owners(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &RecentPicks, area: Area) {
     if owners.has_ring() {
-        wheel::draw(svg, canvas, owners, recent, area)
+        hash_ring::draw(svg, canvas, owners, recent, area)
     } else {
         grids::owners(svg, canvas, owners, recent, area)
     }

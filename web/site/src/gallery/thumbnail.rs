@@ -1,6 +1,6 @@
 //! Thumbnails for every scenario and experiment in each language: a picture of a representative time, as an SVG file that follows the colour theme.
 
-use crate::reference::moment::busy_time;
+use crate::reference::busy_time::busy_time;
 use crate::{LANGUAGES, book};
 use anyhow::{Context as _, Error, Result};
 use std::path::Path;

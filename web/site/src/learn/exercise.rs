@@ -2,7 +2,7 @@
 
 use super::element::escaped;
 use super::lessons_folder;
-use super::words::UiText;
+use super::labels::UiText;
 use anyhow::{Context as _, Error, Result, ensure};
 use serde::Deserialize;
 use std::fs;

@@ -8,7 +8,7 @@ use super::element::{Element, escaped};
 use super::funnel;
 use super::marker::{format_value, parse_overrides};
 use super::runs::{RunCache, RunSpec, parse_time};
-use super::words::{UiText, value_name};
+use super::labels::{UiText, value_name};
 use anyhow::{Context as _, Result, ensure};
 use switchyard::clock::Time;
 use switchyard::link;

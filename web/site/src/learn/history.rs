@@ -14,7 +14,7 @@ pub mod puzzle;
 
 use super::element::{Element, escaped};
 use super::figure::{VALUES_MAX, figure_frame, knob_button, split_list};
-use super::words::UiText;
+use super::labels::UiText;
 use anyhow::{Context as _, Result, ensure};
 use case::{Case, Source};
 use switchyard_picture::text::Lang;

@@ -8,7 +8,7 @@ use super::element::escaped;
 use super::figure::{PLAYGROUND, WIDE_WIDTH, live_views, stills};
 use super::marker::{format_value, parse_overrides};
 use super::runs::{RunCache, RunSpec, parse_predicate, parse_time};
-use super::words::UiText;
+use super::labels::UiText;
 use anyhow::{Context as _, Result, bail, ensure};
 use serde::Deserialize;
 use std::collections::BTreeMap;

@@ -2,7 +2,7 @@
 
 use super::lessons::Lessons;
 use super::metrics::{bounds_text, metric_name, value_text};
-use super::moment::busy_time;
+use super::busy_time::busy_time;
 use super::policy::Policy;
 use crate::learn::chapter::FIGURE;
 use crate::learn::element::escaped;

@@ -5,6 +5,6 @@ mod lessons;
 mod manual;
 mod offline;
 mod pages;
-mod places;
+mod file_routing;
 mod reference;
 mod sources;

@@ -2,7 +2,7 @@
 //!
 //! The current run's script is the teacher's solution. It is run against the tests, and left out of the exercise.
 
-use super::words::bilingual;
+use super::bilingual::bilingual;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use switchyard::exercise::{ExerciseFile, Test};

@@ -3,7 +3,7 @@
 //! The exercise contains its whole scenario, never the key of a built-in one. A built-in scenario may change in a later version, and students' completion codes must remain valid after that.
 
 use super::code::CodeExercise;
-use super::words::fill_bilingual;
+use super::bilingual::fill_bilingual;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use switchyard::clock::Time;

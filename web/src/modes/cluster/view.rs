@@ -5,7 +5,7 @@
 use super::choices::{Choice, Choices, TABS, Tab};
 use super::parts::{ViewContext, format_refusal, short_name};
 use super::share::{self, Request};
-use super::{capacity, head, what_if, why};
+use super::{capacity, header, what_if, pending};
 use crate::background::cluster::{Answer, Question};
 use crate::background::{BackgroundWorker, WorkerMessage};
 use crate::browser;
@@ -135,10 +135,10 @@ impl Component for View {
                 <Stylesheet text={include_str!("style.css")} />
                 <div class="kube-head" id="cluster">
                     <p data-testid="cluster-origin">
-                        if let Some(view_cx) = &view_cx { <strong>{ head::size(view_cx) }</strong> }
-                        <span>{ head::origin(scene, dump) }</span>
+                        if let Some(view_cx) = &view_cx { <strong>{ header::size(view_cx) }</strong> }
+                        <span>{ header::origin(scene, dump) }</span>
                     </p>
-                    { head::buttons(scene, dump) }
+                    { header::buttons(scene, dump) }
                 </div>
                 { match (&self.state, &view_cx) {
                     (_, Some(view_cx)) => self.answers(cx, view_cx),
@@ -146,7 +146,7 @@ impl Component for View {
                     (State::Failed(error), _) => failed(error.clone()),
                     _ => html! { <div class="kube-lead" role="status"><h2 class="soft">{ scene.translate(Text::ClusterReading) }</h2></div> },
                 } }
-                { head::footer(scene, notes.collect()) }
+                { header::footer(scene, notes.collect()) }
             </section>
         }
     }
@@ -214,14 +214,14 @@ impl View {
         let question = view_cx.choices.question();
         let answer = question.as_ref().and_then(|question| self.answer(question));
         let controls = match tab {
-            Tab::Why => why::controls(view_cx),
+            Tab::Why => pending::controls(view_cx),
             Tab::WhatIf => what_if::controls(view_cx),
             Tab::Fits => capacity::controls(view_cx),
             Tab::Repack => html! {},
         };
         let (subject, headline, body): (Html, Html, Html) = match answer {
             Some(Answer::Why(explanation)) => {
-                (about(&explanation.pod, view_cx.paragraph(&explanation.about)), view_cx.translated(&explanation.cause).into(), why::body(view_cx, explanation))
+                (about(&explanation.pod, view_cx.paragraph(&explanation.about)), view_cx.translated(&explanation.cause).into(), pending::body(view_cx, explanation))
             }
             Some(Answer::WhatIf(what_if)) => (html! {}, lines(view_cx, &what_if.summary), what_if::body(view_cx, what_if)),
             Some(Answer::Fits(fits)) => (
@@ -244,7 +244,7 @@ impl View {
         let id = TABS.iter().find(|(candidate, ..)| *candidate == tab).map(|(_, id, _)| *id);
         html! {
             <>
-                { head::tabs(view_cx) }
+                { header::tabs(view_cx) }
                 <div class="kube-panel" id="cluster-panel" role="tabpanel" aria-labelledby={id} data-waiting={(answer.is_none() && question.is_some()).then_some("")}>
                     <div class="kube-controls">{ controls }</div>
                     <div class="kube-lead" role="status"><p>{ subject }</p><h2 data-testid="cluster-answer">{ headline }</h2></div>

@@ -3,7 +3,7 @@
 //! An operation's head is its earliest start, and its tail is the minimum time needed after it ends. Both are propagated along jobs, along decided machine orders, and by edge finding. If one order of two operations on a machine cannot meet the horizon, the other order is fixed. All changes are logged, so that a search can undo them.
 
 use super::Shop;
-use super::edges::{ON_MACHINE_MAX, Row, raise_heads};
+use super::edge_finding::{ON_MACHINE_MAX, Row, raise_heads};
 use crate::optimize::StepMeter;
 
 /// An undo log entry: an operation and its previous value.

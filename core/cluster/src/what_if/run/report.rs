@@ -2,7 +2,7 @@
 
 use super::Run;
 use crate::detail::Detail;
-use crate::gate::Alike;
+use crate::filter::Alike;
 use crate::node::short_key;
 use crate::obstacle::Obstacles;
 use crate::pod::{Controller, Phase, Pod, not_created};

@@ -1,7 +1,7 @@
 //! Alerts: each rule is evaluated [`EVALUATIONS`] times per window, fires when it has held for long enough, and then runs its steps.
 
 use super::inputs::Action;
-use super::tally::Counters;
+use super::client_metrics::Counters;
 use super::{Timer, state};
 use crate::view::AlarmView;
 use crate::world::World;

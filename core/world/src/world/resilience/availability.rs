@@ -1,7 +1,7 @@
 //! The availability of a redundant service, as measured in a run and as predicted analytically.
 
 use super::redundancy::RedundantUnits;
-use super::tally::ratio;
+use super::client_metrics::ratio;
 use crate::view::{AvailabilityFigures, SpareOption};
 use crate::world::World;
 use switchyard_base::clock::Duration;

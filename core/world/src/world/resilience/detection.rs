@@ -1,7 +1,7 @@
 //! The active failure detector, and its metrics: its verdicts are compared with the workers' real state.
 
 use super::peers::Datagrams;
-use super::tally::ratio;
+use super::client_metrics::ratio;
 use super::{Timer, state};
 use crate::stats::{Mean, TrendBuilder};
 use crate::view::DetectorFigures;

@@ -4,7 +4,7 @@
 
 use super::callers::DrawPurpose;
 use super::requests::{Attempt, AttemptStage};
-use super::tally::TrendLine;
+use super::client_metrics::TrendLine;
 use super::{Timer, state};
 use crate::view::TaskStatus;
 use crate::world::World;

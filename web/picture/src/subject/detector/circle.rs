@@ -5,7 +5,7 @@ use super::model::{DetectorModel, Method, is_down};
 use super::traffic::{self, Member, Message};
 use crate::parts::{centred_label, label, small_style, text_width};
 use crate::subject::canvas::{button, keyed_group};
-use crate::subject::past;
+use crate::subject::recent_events;
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use std::f64::consts::TAU;
@@ -157,7 +157,7 @@ impl Circle<'_> {
     fn state(&self, member: Option<&WorkerView>) -> Option<(String, StateStyle, f64)> {
         let canvas = self.canvas;
         let focus = self.watch.focus;
-        let world = past::world(self.canvas.frame);
+        let world = recent_events::world(self.canvas.frame);
         let labelled = |state_style: StateStyle, elapsed| Some((canvas.translate(state_style.label).to_owned(), state_style, elapsed));
         if self.watch.method == Method::Heartbeats {
             let worker = member?;

@@ -7,7 +7,7 @@ use crate::chart::Scale;
 use crate::numbers::{format_seconds, format_trimmed};
 use crate::parts::{small_style, text_width};
 use crate::subject::Canvas;
-use crate::subject::past;
+use crate::subject::recent_events;
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
@@ -16,7 +16,7 @@ use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 const TOP: f64 = 1.25;
 
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: Area) {
-    let world = past::world(canvas.frame);
+    let world = recent_events::world(canvas.frame);
     let now = canvas.frame.view.now;
     let values = model.policy.keyed_values();
     let (title, text, threshold) = match model.policy.key() {

@@ -7,7 +7,7 @@ use crate::numbers::format_duration;
 use crate::parts::{heading_style, label, small_style, text_width};
 use crate::subject::Canvas;
 use crate::subject::canvas::keyed_group;
-use crate::subject::past;
+use crate::subject::recent_events;
 use crate::text::Text;
 use switchyard::clock::Time;
 use switchyard::detect::swim::Status;
@@ -164,7 +164,7 @@ pub fn marks(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, scale
 
 /// Draws each member's opinion of the focused worker over time. The axis stops scrolling once all consider it dead.
 pub fn opinions(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: Area) {
-    let world = past::world(canvas.frame);
+    let world = recent_events::world(canvas.frame);
     let now = canvas.frame.view.now;
     let lane = |member: Option<&WorkerView>| {
         let opinion = world.opinion(member.map(|worker| worker.id), model.focus.id).unwrap_or_default();
@@ -191,7 +191,7 @@ pub fn verdicts(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, ar
     // The kinds of transition, which also index `state` below.
 const IS_DOWN: usize = 0;
 const IS_DECLARED_DEAD: usize = 1;
-let frame = canvas.frame; let start = past::window_start(canvas.frame, &canvas.frame.trace());
+let frame = canvas.frame; let start = recent_events::window_start(canvas.frame, &canvas.frame.trace());
     let lane = |worker: &&WorkerView| {
         let faults = model.faults.iter().filter(|it| it.node == Some(worker.id)).map(|it| (IS_DOWN, it.from, it.to));
         let verdicts = model.verdicts.iter().filter(|it| it.node == worker.id).map(|it| (IS_DECLARED_DEAD, it.from, it.to));

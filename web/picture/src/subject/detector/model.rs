@@ -1,7 +1,7 @@
 //! The model of the failure detection picture: the focused worker, the failures so far, and the detector's verdicts.
 
 use crate::frame::Frame;
-use crate::subject::past::{self, Fault};
+use crate::subject::recent_events::{self, Fault};
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
 use switchyard::detect::DetectPolicy;
@@ -51,7 +51,7 @@ pub fn is_down(worker: &WorkerView) -> bool {
 impl<'a> DetectorModel<'a> {
     /*>>from_frame*/ pub fn of(frame: &'a Frame) -> Option<Self> {
         let policy = frame.view.metrics.resilience.as_ref()?.policies.detector.as_ref()?;
-        let mut faults = past::faults(frame);
+        let mut faults = recent_events::faults(frame);
         faults.retain(|fault| matches!(fault.kind, Text::Crashed | Text::Paused));
         let verdicts = verdicts(frame, &faults);
         let workers = &frame.view.workers;
@@ -96,7 +96,7 @@ impl<'a> DetectorModel<'a> {
 fn verdicts(frame: &Frame, faults: &[Fault]) -> Vec<Verdict> {
     let trace = frame.trace();
     let mut verdicts = Vec::<Verdict>::new();
-    for event in past::events_since(frame, &trace, Time::ZERO) {
+    for event in recent_events::events_since(frame, &trace, Time::ZERO) {
         match event.kind {
             EventKind::NodeDown { node, silence, .. } => {
                 let latest_fault = faults.iter().rev().take(LOOK_BACK).find(|it| it.node == Some(node) && it.from <= event.at);

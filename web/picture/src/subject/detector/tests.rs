@@ -3,7 +3,7 @@ use super::model::DetectorModel;
 use crate::frame::Frame;
 use crate::player::Player;
 use crate::subject::check::{DESKTOP_SIZE, Drawn, assert_is_sound, for_each_frame, player};
-use crate::subject::{Choice, past};
+use crate::subject::{Choice, recent_events};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
@@ -84,7 +84,7 @@ fn the_curve_meets_the_threshold_at_the_verdict() {
     for key in ["detect-timeout", "detect-phi", "detect-chen"] {
         let frame = at(&mut player(key), 30_000);
         let verdict = DetectorModel::of(&frame).unwrap().verdict().unwrap().from;
-        let silences = past::world(&frame).silences(NodeId(2));
+        let silences = recent_events::world(&frame).silences(NodeId(2));
         let (_, suspicion) = silences.last().unwrap().iter().find(|point| point.0 == verdict).unwrap();
         assert!((suspicion - 1.0).abs() < 1e-3, "{key}: {suspicion}");
     }

@@ -2,7 +2,7 @@
 
 use super::model::DetectorModel;
 use crate::frame::Frame;
-use crate::subject::past;
+use crate::subject::recent_events;
 use switchyard::clock::Time;
 use switchyard::ids::{NodeId, Seq};
 use switchyard::trace::{EventKind, MessageKind, ResilienceMessage, Site};
@@ -44,7 +44,7 @@ pub fn recent(frame: &Frame, model: &DetectorModel) -> Vec<Message> {
     };
     let trace = frame.trace();
     let mut messages = Vec::<Message>::new();
-    for event in past::events_since(frame, &trace, model.periods_before(frame.view.now, SHOWN_PERIODS)) {
+    for event in recent_events::events_since(frame, &trace, model.periods_before(frame.view.now, SHOWN_PERIODS)) {
         match event.kind {
             EventKind::MessageSent {
                 to,

@@ -7,7 +7,7 @@ use crate::frame::Frame;
 use crate::numbers::format_trimmed;
 use crate::parts::{centred_label, label, name_style, small_style, text_width};
 use crate::subject::canvas::{button, keyed_group};
-use crate::subject::past;
+use crate::subject::recent_events;
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use switchyard::clock::{SECOND, Time};
@@ -30,7 +30,7 @@ pub struct Unit<'a> {
 }
 
 pub fn all(frame: &Frame) -> Vec<Unit<'_>> {
-    let world = past::world(frame);
+    let world = recent_events::world(frame);
     let with_state = frame.view.workers.iter().filter_map(|worker| Some((worker, world.unit(worker.id)?)));
     with_state.map(|(worker, (state, zone))| Unit { worker, state, zone: zone.unwrap_or_default().to_owned() }).collect()
 }
@@ -176,7 +176,7 @@ pub fn history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let mut lanes: Vec<_> =
         [lane(canvas.translate(Text::DetectorService), UP)].into_iter().chain((0..12).zip(&units).map(unit_lane)).collect();
     let trace = frame.trace();
-    for event in past::events_since(frame, &trace, Time::ZERO) {
+    for event in recent_events::events_since(frame, &trace, Time::ZERO) {
         let (index, state_style) = match event.kind {
             EventKind::NodeCrashed { node, .. } | EventKind::NodePaused { node } => (node.index() + 1, DOWN),
             EventKind::NodeRestarted { node } | EventKind::NodeResumed { node } => (node.index() + 1, idle),
@@ -191,7 +191,7 @@ pub fn history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         lanes.get_mut(index).into_iter().for_each(|lane| lane.changes.push((event.at, state_style)));
     }
     let length = redundancy.mttf.0.saturating_mul((area.width / 130.0) as u64 + 1).min(frame.view.until.0);
-    let from = Time(frame.view.now.0.saturating_sub(length)).max(past::window_start(frame, &trace));
+    let from = Time(frame.view.now.0.saturating_sub(length)).max(recent_events::window_start(frame, &trace));
     let span = (from, if from == Time::ZERO { Time(length) } else { frame.view.now });
     let body =
         lanes::draw_legend(svg, canvas, canvas.translate(Text::DetectorHistory), &[SERVING, SPARE, DOWN, OUTAGE], area);

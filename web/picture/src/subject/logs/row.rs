@@ -3,7 +3,7 @@
 use super::cell::{self, Store};
 use super::grid::Table;
 use super::model::Row;
-use super::words;
+use super::captions;
 use crate::parts::{centred_label, label, name_style, small_style, text_width};
 use crate::subject::ClickAction;
 use crate::subject::canvas::{button, keyed_group};
@@ -36,7 +36,7 @@ pub fn draw(svg: &mut SvgBuilder, table: &Table, row: &Row, area: Area) {
     };
     button(svg, ClickAction::Replica(row.node.id), &row.node.name, |svg| draw_node_label(svg, table, row, label_area));
     marks(svg, table, row, strips, if has_marks { LINE } else { 0.0 });
-    let (colour, note) = words::note(canvas.frame, canvas.lang, table.logs, row);
+    let (colour, note) = captions::note(canvas.frame, canvas.lang, table.logs, row);
     if has_note {
         let x = if canvas.is_narrow() { 0.0 } else { area.x };
         label(svg, (x, strips.bottom() + 2.0 * LINE - 5.0), TextStyle::new(12.0, colour), area.right() - x, &note);
@@ -82,7 +82,7 @@ fn draw_node_label(svg: &mut SvgBuilder, table: &Table, row: &Row, label_area: A
             &[&vocabulary.translate(Text::LogsTerm)],
         );
     }
-    let role = words::role_label(vocabulary, row);
+    let role = captions::role_label(vocabulary, row);
     let left = 2.0 * x + if canvas.is_narrow() { 3.0 } else { 8.0 };
     let text_style = if row.is_down() { TextStyle::new(12.0, Colour::Bad).bold() } else { small_style() };
     if canvas.is_narrow() || label_area.height < 28.0 {

@@ -3,7 +3,7 @@
 use super::columns;
 use super::grid::Table;
 use super::model::Logs;
-use super::{row, words};
+use super::{row, captions};
 use crate::parts::{centred_label, label, small_style, text_width};
 use crate::subject::Canvas;
 use crate::text::Text;
@@ -68,7 +68,7 @@ impl Table<'_> {
             let to = self.x_after(last);
             svg.rect([from, 0.0, to - from, self.cells.bottom()], 8.0, Style::fill(Colour::Bad).fill_opacity(0.11));
             let text = if self.logs.is_lost { Text::LogsLost } else { Text::LogsViolated };
-            let text = canvas.fill(text, &[&words::range_label(canvas.lang, first, last)]);
+            let text = canvas.fill(text, &[&captions::range_label(canvas.lang, first, last)]);
             let style = TextStyle::new(13.0, Colour::Bad).bold();
             let label_width = text_width(style, &text);
             hint_end = ((from + to - label_width) / 2.0).min(canvas.area.width - label_width).max(0.0);

@@ -1,7 +1,7 @@
 //! Draws Paxos nodes: an acceptor with its promised and accepted ballots, and a proposer with its ballot and phase.
 
 use super::decree::{Attempt, Decree};
-use super::words;
+use super::captions;
 use crate::numbers::format_duration;
 use crate::parts::{centred_label, heading_style, label, name_style, pending_style, small_style, text_width};
 use crate::subject::canvas::{button, keyed_group};
@@ -67,7 +67,7 @@ pub fn fields(card: Area) -> [Area; 2] {
             let long = if phase == 0 {
                 short.clone()
             } else {
-                words::proposal_label(canvas.frame, canvas.lang, decree, ballot)
+                captions::proposal_label(canvas.frame, canvas.lang, decree, ballot)
             };
             let unquoted = long.replace(['“', '”'], "");
             let size = (0.5 * field.height).min(field.width / 5.8).clamp(11.0, 20.0).floor();
@@ -96,7 +96,7 @@ pub fn fields(card: Area) -> [Area; 2] {
         (Health::Paused, _) => (Colour::Bad, canvas.translate(Text::Paused).to_owned()),
         (_, Some(chosen)) if decree.is_known_to(node.id) && decree.contradiction().is_none() => (
             Colour::Good,
-            canvas.fill(Text::PaxosKnows, &[&words::value_label(canvas.frame, canvas.lang, chosen.value)]),
+            canvas.fill(Text::PaxosKnows, &[&captions::value_label(canvas.frame, canvas.lang, chosen.value)]),
         ),
         _ => return,
     };
@@ -149,7 +149,7 @@ pub fn disc(area: Area) -> ((f64, f64), f64) {
         );
     }
     let proposal = if attempt.adopted.is_some() { Text::PaxosMust } else { Text::PaxosWants };
-    let proposal = canvas.fill(proposal, &[&words::value_label(canvas.frame, canvas.lang, attempt.value)]);
+    let proposal = canvas.fill(proposal, &[&captions::value_label(canvas.frame, canvas.lang, attempt.value)]);
     let title = format!("{} {}", canvas.translate(Text::PaxosProposer), node.name);
     let [phase, quorum_status, retry] = progress(canvas, decree, attempt, node);
     let is_large = area.width > 135.0 && radius > 30.0;

@@ -2,7 +2,7 @@
 
 use super::decree::{Attempt, Decree};
 use super::nodes::{self, colour};
-use super::words;
+use super::captions;
 use crate::parts::{centred_label, heading_style, label, small_style, text_width};
 use crate::subject::Canvas;
 use crate::text::Text;
@@ -184,7 +184,7 @@ fn draw_arrow(
     );
     svg.head(segment[0], segment[1], colour);
     let progress = canvas.frame.view.now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64;
-    let texts = words::message_labels(canvas.frame, canvas.lang, decree, decree.ballot_event(message.id)?, name.name());
+    let texts = captions::message_labels(canvas.frame, canvas.lang, decree, decree.ballot_event(message.id)?, name.name());
     Some(Label { segment, progress: progress.min(1.0), lane: layout.lane, colour, is_request, texts })
 }
 

@@ -8,7 +8,7 @@ use crate::numbers::{format_duration, format_seconds, format_trimmed};
 use crate::parts::{GAP, card, centred_label, heading_style, label, small_style, text_width};
 use crate::subject::Canvas;
 use crate::subject::canvas::keyed_group;
-use crate::subject::{past, waiting};
+use crate::subject::{recent_events, waiting};
 use crate::text::Text;
 use crate::ticks;
 use std::fmt::Write as _;
@@ -113,7 +113,7 @@ fn draw_now_line(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
     let frame = canvas.frame;
     let style = TextStyle::new(12.0, Colour::Bad).bold();
     let mut next_label_x = f64::MIN;
-    let faults = past::faults(frame);
+    let faults = recent_events::faults(frame);
     for fault in &faults[faults.len().saturating_sub(FAULTS_MAX)..] {
         let [from, to] = [fault.from, fault.to.unwrap_or(frame.view.now)].map(|at| scale.x(at));
         svg.rect(
@@ -133,7 +133,7 @@ fn draw_now_line(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
 /// Draws a scatter plot of latencies: a dot for each request answered at the first attempt, and a larger diamond for each that took more.
 /*>>draw_latencies*/ fn answers(svg: &mut SvgBuilder, canvas: &Canvas, classes: &[ClassId], hedge: Option<Duration>, area: Area) {
     let trace = canvas.frame.trace();
-    let events = past::events_since(canvas.frame, &trace, Time::ZERO).rev().filter_map(|event| {
+    let events = recent_events::events_since(canvas.frame, &trace, Time::ZERO).rev().filter_map(|event| {
         match (&event.kind, event.site) {
             (EventKind::Resilience(incident), Site::Client(class)) if classes.contains(&class) => match **incident {
                 Incident::RequestAnswered { attempts, latency, .. } => {

@@ -3,7 +3,7 @@
 use super::gauge::{self, Gauge};
 use crate::frame::Frame;
 use crate::numbers::{format_rate, format_trimmed};
-use crate::subject::past;
+use crate::subject::recent_events;
 use crate::text::{Lang, Text};
 use switchyard::clock::{Duration, SECOND, Time};
 use switchyard::failure::Failure;
@@ -104,7 +104,7 @@ pub fn format_per_second(value: f64) -> String {
 
 impl Model {
     /*>>from_frame*/ pub fn of(frame: &Frame, lang: Lang) -> Self {
-        let world = past::world(frame);
+        let world = recent_events::world(frame);
         let trace = frame.trace();
         let sources: Vec<_> = world.clients().take(SOURCES_MAX).collect();
         let at_depth = |depth| sources.iter().copied().filter(|source| source.depth() == depth).collect::<Vec<_>>();
@@ -116,7 +116,7 @@ impl Model {
         let mut model = Self { layers, window: to.since(from), full_rate: (1.2 * mean_rate).max(1e-9) };
         let mut counter =
             Counter { world: &world, trace: &trace, rate_per_event: 1.0 / model.window.as_secs_f64(), retries: vec![] };
-        for event in past::events_since(frame, &trace, from).take_while(|event| event.at < to) {
+        for event in recent_events::events_since(frame, &trace, from).take_while(|event| event.at < to) {
             counter.count(&mut model, event);
         }
         model.fill_queues(frame, &world);
@@ -148,7 +148,7 @@ impl Model {
 /// Returns the period over which rates are measured: two seconds or, below one request per second, long enough for about eight requests. The period is shorter if its earliest events are outside the event window.
 fn window(frame: &Frame, trace: &Trace, mean_rate: f64) -> (Time, Time) {
     let now = frame.view.now;
-    let horizon = past::window_start(frame, trace);
+    let horizon = recent_events::window_start(frame, trace);
     let length = if mean_rate < 1.0 { ((8.0 / mean_rate.max(1e-6)) as u64).next_power_of_two() } else { 2 } * SECOND;
     let to = Time(now.0 - now.0 % STEP);
     if to == Time::ZERO && horizon == to {

@@ -2,7 +2,7 @@
 
 use super::dots::{Dots, Grid};
 use super::owners::{MOVED, Owners, RingItem, State, colour};
-use super::words::main_metric;
+use super::captions::main_metric;
 use crate::numbers::format_percent;
 use crate::parts::{centred_label, label, name_style, small_style, text_width};
 use crate::subject::Canvas;

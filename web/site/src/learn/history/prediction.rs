@@ -3,7 +3,7 @@
 use super::case::{Case, Source};
 use crate::learn::element::escaped;
 use crate::learn::question::{radios, skip_button};
-use crate::learn::words::UiText;
+use crate::learn::labels::UiText;
 use anyhow::{Result, anyhow, bail};
 use serde::Deserialize;
 use switchyard::scenario::from_text;

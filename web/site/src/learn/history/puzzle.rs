@@ -6,7 +6,7 @@ use super::case::{Case, Source};
 use crate::learn::element::escaped;
 use crate::learn::figure::{PHONE_WIDTH, knob_button};
 use crate::learn::lessons_folder;
-use crate::learn::words::UiText;
+use crate::learn::labels::UiText;
 use anyhow::{Context as _, Result, anyhow, ensure};
 use serde::Deserialize;
 use std::fs;

@@ -1,7 +1,7 @@
 //! Diagnosis of a pending pod. The result is a funnel chart: each row is a scheduler filter, and each bar is a group of nodes that fail the same filter.
 
 use super::detail::Detail;
-use super::gate::{self, Alike, Gate, Verdict, join_distinct, topology_noun};
+use super::filter::{self, Alike, Gate, Verdict, join_distinct, topology_noun};
 use super::node::{self, short_key};
 use super::obstacle::Obstacles;
 use super::pod::{Phase, Pod, not_created};
@@ -125,7 +125,7 @@ impl Snapshot {
             _ => Vec::new(),
         };
         let obstacles = Obstacles { cluster: self.cluster(), pod, pod_name: &|id| &self.pods[id.0 as usize].name };
-        let overall_cause = || gate::unschedulable_sentence(self.cluster(), &groups);
+        let overall_cause = || filter::unschedulable_sentence(self.cluster(), &groups);
         explanation.node = node.filter(|_| hold.is_none());
         explanation.schedulable = explanation.node.is_some();
         explanation.cause = match (hold, &explanation.node) {
@@ -168,7 +168,7 @@ impl Snapshot {
     fn awaits_victims(&self, pod: &Pod) -> Option<Sentence> {
         let (node, victims) = self.victims(pod)?;
         let victims = join_distinct(victims.iter().map(|victim| short_key(&victim.name)));
-        let sentence = gate::unschedulable_sentence(self.cluster(), &Alike::all(&self.scheduler, pod.template));
+        let sentence = filter::unschedulable_sentence(self.cluster(), &Alike::all(&self.scheduler, pod.template));
         (sentence.phrase != Phrase::FitsNow)
             .then(|| sentence.with_detail(Detail::AwaitsVictims, &[&self.node(node).name, &victims]))
     }
@@ -269,7 +269,7 @@ impl Snapshot {
 fn format_found(members: &[&Verdict]) -> String {
     let failures = || members.iter().filter_map(|verdict| verdict.first_failure());
     if let Some(resource) = failures().next().and_then(|(gate, _)| gate.resource()) {
-        let max_free = failures().map(|(_, reason)| gate::free_amount(reason)).max().unwrap_or(0);
+        let max_free = failures().map(|(_, reason)| filter::free_amount(reason)).max().unwrap_or(0);
         return format!("{}{}", if members.len() > 1 && max_free > 0 { "≤" } else { "" }, amount(resource, max_free));
     }
     join_distinct(failures().filter_map(|(_, reason)| match reason {

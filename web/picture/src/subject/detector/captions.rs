@@ -5,8 +5,8 @@ use super::model::{DetectorModel, Method, is_down};
 use super::units::{self, DAY};
 use crate::frame::Frame;
 use crate::numbers::{format_decimal, format_duration, format_seconds, format_trimmed};
-use crate::subject::past;
-use crate::subject::requests::words::truncate_name;
+use crate::subject::recent_events;
+use crate::subject::requests::captions::truncate_name;
 use crate::text::{Lang, Text, unfinished_sentence};
 use crate::wording::caption::StageCaption;
 use crate::wording::sentence;
@@ -27,7 +27,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
             StageCaption { text: lang.translate(Text::DetectorNoWorkers).to_owned(), detail: String::new() }
         }
     };
-    let unfinished = frame.view.over.then(|| past::world(frame).progress().unfinished).flatten();
+    let unfinished = frame.view.over.then(|| recent_events::world(frame).progress().unfinished).flatten();
     match unfinished.filter(|it| it.stuck > 0) {
         Some(stuck) => StageCaption { detail: unfinished_sentence(lang, &stuck), ..caption },
         None => caption,
@@ -54,7 +54,7 @@ fn result(frame: &Frame, lang: Lang, model: &DetectorModel, metrics: &DetectorFi
 
 /// Returns the opinions of the monitor and the other live workers about the focused worker.
 fn opinions(frame: &Frame, model: &DetectorModel) -> Vec<Opinion> {
-    let world = past::world(frame);
+    let world = recent_events::world(frame);
     let others = frame.view.workers.iter().filter(|it| it.id != model.focus.id && !is_down(it)).map(|it| Some(it.id));
     [None].into_iter().chain(others).filter_map(|member| world.opinion(member, model.focus.id)).collect()
 }
@@ -66,7 +66,7 @@ fn beliefs(frame: &Frame, lang: Lang, model: &DetectorModel) -> String {
     let count = |status| opinions.iter().filter(|it| it.status() == status).count().to_string();
     let total = opinions.len().to_string();
     let dead = count(Status::Confirm);
-    let world = past::world(frame);
+    let world = recent_events::world(frame);
     let now = frame.view.now;
     match model.method {
         Method::Swim => lang.fill(Text::DetectorSaySwim, &[&total, &count(Status::Suspect), &name, &dead]),
@@ -143,7 +143,7 @@ fn beliefs(frame: &Frame, lang: Lang, model: &DetectorModel) -> String {
         EventKind::Resilience(it) => matches!(**it, Incident::TookOver { .. } | Incident::OutageEnded { .. }),
         kind => matches!(kind, EventKind::NodeCrashed { .. } | EventKind::NodeRestarted { .. }),
     };
-    let last = past::events_since(frame, &frame.trace(), Time::ZERO).rfind(is_notable).cloned();
+    let last = recent_events::events_since(frame, &frame.trace(), Time::ZERO).rfind(is_notable).cloned();
     let detail = last.map(|event| {
         let ago = frame.view.now.since(event.at);
         let ago = if ago.0 < 3 * DAY {

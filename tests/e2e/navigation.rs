@@ -4,7 +4,7 @@ use anyhow::{Result, ensure};
 use fantoccini::key::Key;
 use serde_json::json;
 
-use crate::access::{axe, look};
+use crate::accessibility::{axe, look};
 use crate::files::open_file;
 use crate::harness::{Page, few, visit, visit_under};
 

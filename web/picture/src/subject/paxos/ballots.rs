@@ -2,7 +2,7 @@
 
 use super::decree::{Attempt, Decree};
 use super::nodes::{FIELDS, colour};
-use super::words;
+use super::captions;
 use crate::parts::{GAP, card, centred_label, heading_style, label, pending_style, small_style, text_width};
 use crate::subject::canvas::{button, keyed_group};
 use crate::subject::{Canvas, ClickAction};
@@ -27,7 +27,7 @@ pub fn draw_alone(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: 
 }
 
 /*>>draw_verdict*/ pub fn verdict(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
-    let (colour, [text, note]) = words::verdict(canvas.frame, canvas.lang, decree);
+    let (colour, [text, note]) = captions::verdict(canvas.frame, canvas.lang, decree);
     let local_area = Area { x: 0.0, y: 0.0, ..area };
     keyed_group(svg, "verdict", (area.x, area.y), |svg| {
         let style = if colour == Colour::Text {
@@ -79,7 +79,7 @@ pub fn draw_alone(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: 
         let row = rest.cell(index, [1, count], 0.0);
         svg.line([row.x, row.y, row.right(), row.y], Style::line(Colour::Line, 1.0));
         let Some(attempt) = ballots.next() else { continue };
-        let description = words::describe_attempt(canvas.frame, canvas.lang, decree, attempt);
+        let description = captions::describe_attempt(canvas.frame, canvas.lang, decree, attempt);
         button(svg, ClickAction::Seek(attempt.at), &description, |svg| {
             let draw = |svg: &mut SvgBuilder| rung(svg, canvas, decree, attempt, Area { x: 0.0, y: 0.0, ..row });
             keyed_group(svg, &format!("ballot-{}", attempt.seq.0), (row.x, row.y), draw);
@@ -117,6 +117,6 @@ pub fn draw_alone(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: 
         }
     }
     let style = if is_chosen { TextStyle::new(12.0, Colour::Good).bold() } else { small_style() };
-    let outcome = words::outcome_text(canvas.frame, canvas.lang, decree, attempt);
+    let outcome = captions::outcome_text(canvas.frame, canvas.lang, decree, attempt);
     label(svg, (BADGE + 4.0, marks.bottom() + 13.0), style, marks.width - 4.0, &outcome);
 }

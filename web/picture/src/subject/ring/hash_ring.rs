@@ -2,7 +2,7 @@
 
 use super::dots::Dots;
 use super::owners::{MOVED, Owners, RingItem, colour};
-use super::words::main_metric;
+use super::captions::main_metric;
 use crate::parts::{arrow, centred_label, label, small_style};
 use crate::subject::Canvas;
 use crate::subject::balance::recent::RecentPicks;

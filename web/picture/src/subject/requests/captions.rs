@@ -5,7 +5,7 @@ use super::model::{GUARD_GAUGE, ADMISSION_GAUGE, LOST_AT_GUARD, LOST_AT_ADMISSIO
 use super::station::fault_label;
 use crate::frame::Frame;
 use crate::numbers::{format_duration, format_percent, format_seconds, format_trimmed};
-use crate::subject::past;
+use crate::subject::recent_events;
 use crate::text::{Lang, Text, unfinished_sentence};
 use crate::wording::caption::StageCaption;
 use crate::wording::incident::{circuit_text, failure_texts};
@@ -66,7 +66,7 @@ impl CaptionContext<'_> {
     fn result(&self) -> StageCaption {
         let metrics = self.figures;
         let sentence = self.fill(Text::RequestsResult, &[&metrics.requests, &metrics.answered, &metrics.failed]);
-        let unfinished = past::world(self.frame).progress().unfinished.filter(|unfinished| unfinished.stuck > 0);
+        let unfinished = recent_events::world(self.frame).progress().unfinished.filter(|unfinished| unfinished.stuck > 0);
         let costs: [&dyn ToString; 3] = [
             &format_trimmed(metrics.amplification, 2),
             &format_percent(metrics.wasted),
@@ -160,7 +160,7 @@ impl CaptionContext<'_> {
     /// Returns a caption about work wasted on attempts that their clients have abandoned.
     /*>>wasted_work*/ fn storm(&self) -> Option<StageCaption> {
         let layer = self.model.layers.iter().rfind(|layer| layer.abandoned() > 0 && layer.wasted > 0.0 && layer.hedge.is_none())?;
-        let faults = past::faults(self.frame);
+        let faults = recent_events::faults(self.frame);
         let [goodput, requested] = [self.layer.answered, self.layer.requested].map(format_per_second);
         let sentence = match faults.last().and_then(|fault| fault.to).filter(|_| 2.0 * layer.answered < layer.requested) {
             Some(end) => {

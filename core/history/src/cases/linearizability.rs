@@ -4,7 +4,7 @@
 
 use super::{JsonInput, Problem};
 use crate::read::events::{Call, HistoryBuilder};
-use crate::read::words::{self, Verb};
+use crate::read::verbs::{self, Verb};
 use crate::{Error, History, Holds, Model, Outcome, Place, Value, Verdict, Work, order};
 use serde_json::{Value as Json, json};
 
@@ -40,7 +40,7 @@ fn history(model: Model, events: &[JsonInput]) -> Result<History, Problem> {
         let time = line as i64;
         let added = match kind.text()? {
             "call" => {
-                let verb = words::verb(verb_or_result.text()?).map_err(|message| verb_or_result.problem(message))?;
+                let verb = verbs::verb(verb_or_result.text()?).map_err(|message| verb_or_result.problem(message))?;
                 let argument = match second_argument.optional() {
                     Some(second_argument) => Value::List(vec![argument.value(), second_argument.value()]),
                     None => argument.value(),
