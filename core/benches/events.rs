@@ -1,10 +1,6 @@
-//! How fast the world goes: M/M/1 and M/M/16 at ρ = 0.8, with tracing off and on, beside a bare loop that does the
-//! same work with nothing but `std::collections::BinaryHeap`; and timers that are set and cancelled.
+//! Benchmarks the simulator's event loop on M/M/1 and M/M/16 queues at ρ = 0.8, with tracing off and on. The baseline is a bare loop that does the same work with only `std::collections::BinaryHeap`. Also benchmarks setting and cancelling timers.
 //!
-//! The bare loop draws the same numbers from the same generators and keeps the same figures with the same collectors
-//! (response, wait, turnaround and slowdown with percentiles, numbers waiting and running over time): what the world
-//! adds is clients, network, ledger, policies, placement, failure handling. The trace keeps as many events as a
-//! session does. Ratios hold on other machines, times do not.
+//! The bare loop draws the same numbers from the same generators and records the same metrics with the same collectors (response, wait, turnaround and slowdown with percentiles, and the numbers of waiting and running tasks over time). `World` adds clients, the network, the task ledger, policies, placement and failure handling. The trace keeps as many events as a session does. The ratios carry over to other machines, but the absolute times do not.
 //!
 //! Natively: `cargo bench -p switchyard`. In Chromium: `cargo xtask bench`, which runs both.
 
@@ -39,7 +35,7 @@ workload: [{{arrivals: {{poisson: {{rate: {rate}}}}}, service: {{exponential: {{
     .expect("the scenario is sound")
 }
 
-/// A queue of customers in front of `servers` servers, and nothing else. Returns the 99th percentile of the turnaround.
+/// Simulates a minimal queue with `servers` servers, as the baseline. Returns the 99th percentile of the turnaround time.
 fn bare(servers: u64) -> f64 {
     let mean = |secs: f64| Distribution::Exponential {
         mean: Duration::from_secs_f64(secs).expect("a mean is a length of time"),
@@ -50,21 +46,21 @@ fn bare(servers: u64) -> f64 {
     let mut services = Rng::stream(1, "service");
     let mut heap: BinaryHeap<Reverse<(u64, u64, Option<Customer>)>> = BinaryHeap::new();
     let mut waiting: VecDeque<(u64, u64)> = VecDeque::new();
-    let mut order = 0;
+    let mut sequence = 0;
     let mut idle = servers;
-    let mut left = TASKS;
+    let mut remaining = TASKS;
     let mut stats = ClassStats::default();
     let mut flow = Flow::default();
-    heap.push(Reverse((gap.sample(&mut gaps).0, order, None)));
+    heap.push(Reverse((gap.sample(&mut gaps).0, sequence, None)));
     while let Some(Reverse((now, _, done))) = heap.pop() {
         match done {
             None => {
-                left -= 1;
+                remaining -= 1;
                 flow.wait(Time(now));
                 waiting.push_back((now, service.sample(&mut services).0));
-                if left > 0 {
-                    order += 1;
-                    heap.push(Reverse((now + gap.sample(&mut gaps).0, order, None)));
+                if remaining > 0 {
+                    sequence += 1;
+                    heap.push(Reverse((now + gap.sample(&mut gaps).0, sequence, None)));
                 }
             }
             Some(Customer { arrived, started }) => {
@@ -79,9 +75,9 @@ fn bare(servers: u64) -> f64 {
             && let Some((arrived, work)) = waiting.pop_front()
         {
             idle -= 1;
-            order += 1;
+            sequence += 1;
             flow.run(Time(now));
-            heap.push(Reverse((now + work, order, Some(Customer { arrived, started: now }))));
+            heap.push(Reverse((now + work, sequence, Some(Customer { arrived, started: now }))));
         }
     }
     black_box(&flow);
@@ -94,19 +90,19 @@ struct Customer {
     started: u64,
 }
 
-/// The world at its start.
+/// Creates the world for an M/M/`servers` queue at time zero.
 fn start(servers: u64) -> World {
     World::new(&scenario(servers)).expect("the scenario is sound")
 }
 
-fn quiet(start: &World) -> f64 {
+/*>>run_untraced*/ fn quiet(start: &World) -> f64 {
     let mut world = start.clone();
     world.run(Time::NEVER, &mut ());
     world.metrics().all.turnaround.p99
 }
 
-/// `trace` is used again and again, as a long session does once its trace is full.
-fn traced(start: &World, trace: &mut Trace) -> (f64, usize) {
+/// Runs a copy of `start` with tracing. `trace` is reused across runs, as in a long session whose trace is full.
+/*>>run_traced*/ fn traced(start: &World, trace: &mut Trace) -> (f64, usize) {
     let mut world = start.clone();
     trace.truncate(Seq(0));
     world.run(Time::NEVER, trace);
@@ -115,12 +111,11 @@ fn traced(start: &World, trace: &mut Trace) -> (f64, usize) {
 
 const TIMERS: usize = 100_000;
 
-/// Keeps 100,000 timers pending in a `BinaryHeap`: each step sets one anew, and every other step lets one fire. What was
-/// set before is skipped when it surfaces.
+/// Keeps 100,000 timers pending in a `BinaryHeap`. Each step resets one timer, and every other step fires one. Stale entries are skipped when they are popped.
 fn bare_timers() -> u64 {
     let mut rng = Rng::stream(1, "timers");
     let mut heap = BinaryHeap::new();
-    let mut current = vec![0_u32; TIMERS];
+    let mut generations = vec![0_u32; TIMERS];
     for timer in 0..TIMERS {
         heap.push(Reverse((rng.below(1 << 30), 0_u32, timer)));
     }
@@ -128,15 +123,15 @@ fn bare_timers() -> u64 {
     let mut fired = 0;
     for step in 0..TIMERS {
         let timer = rng.below(TIMERS as u64) as usize;
-        current[timer] += 1;
-        heap.push(Reverse((now + rng.below(1 << 30), current[timer], timer)));
+        generations[timer] += 1;
+        heap.push(Reverse((now + rng.below(1 << 30), generations[timer], timer)));
         if step % 2 == 0 {
             while let Some(Reverse((at, generation, timer))) = heap.pop() {
-                if current[timer] == generation {
+                if generations[timer] == generation {
                     now = at;
                     fired += 1;
-                    current[timer] += 1;
-                    heap.push(Reverse((now + rng.below(1 << 30), current[timer], timer)));
+                    generations[timer] += 1;
+                    heap.push(Reverse((now + rng.below(1 << 30), generations[timer], timer)));
                     break;
                 }
             }
@@ -145,7 +140,7 @@ fn bare_timers() -> u64 {
     fired
 }
 
-/// The same with the pending set.
+/// Runs the workload of `bare_timers` on the simulator's `EventQueue`.
 fn pending_timers() -> u64 {
     let mut rng = Rng::stream(1, "timers");
     let mut pending = EventQueue::default();

@@ -1,9 +1,6 @@
-//! How long exact placement of 15 items takes: vector packing, nodes that cost, generalised assignment, and a decision on
-//! 15 waiting tasks by the placement rules that search.
+//! Benchmarks exact placement of 15 items: vector packing, minimum-cost node selection, generalised assignment, and one decision on 15 waiting tasks by each search-based placement policy.
 //!
-//! Each kind has 60 instances drawn at random, in three degrees of tightness. Times are for all of them and for the one
-//! that takes the most steps. Everything is searched to the end: it is asserted that all is proved. Decisions have a
-//! budget, as they have in the world; of them the time is for all 60.
+//! Each problem has 60 random instances, in three degrees of tightness. Times are reported for all instances together and for the one that takes the most steps. The benchmark asserts that every search runs to completion. Policy decisions have a search budget, as in a simulation, and only their total time for all 60 is reported.
 //!
 //! Natively: `cargo bench -p switchyard --bench exact`. In Chromium: `cargo xtask bench`.
 
@@ -21,33 +18,33 @@ use switchyard::rng::Rng;
 const ITEMS: usize = 15;
 const INSTANCES: u64 = 60;
 
-/// A question, asked by looking for its answer.
-type Question = Box<dyn Fn() -> u64>;
+/// A problem instance, as a closure that solves it.
+/*>>Instance*/ type Question = Box<dyn Fn() -> u64>;
 
-/// A kind of question, and how instances are drawn.
-type Kind = (&'static str, fn(u64) -> Question);
+/// The name of a problem, and a function that generates an instance from a seed.
+/*>>Problem*/ type Kind = (&'static str, fn(u64) -> Question);
 
-fn steps<T>(found: &Search<T>) -> u64 {
-    assert!(found.proved, "15 items are decided");
-    found.steps
+fn steps<T>(search: &Search<T>) -> u64 {
+    assert!(search.proved, "15 items are decided");
+    search.steps
 }
 
-/// A number from `least` to `most`.
-fn draw(rng: &mut Rng, least: u64, most: u64) -> u64 {
-    least + rng.below(most - least + 1)
+/// Returns a random number in `min..=max`.
+fn draw(rng: &mut Rng, min: u64, max: u64) -> u64 {
+    min + rng.below(max - min + 1)
 }
 
-/// Items of two resources, up to a half, a third or a quarter more than that of a bin.
+/// Generates a vector packing instance with two resources. An item takes up to 50, 62 or 75 % of a bin.
 fn vectors(seed: u64) -> Question {
     let rng = &mut Rng::stream(seed, "vectors");
     let capacity = [1_000, 4_096];
-    let most = |capacity: u64| capacity * [50, 62, 75][seed as usize % 3] / 100;
+    let max = |capacity: u64| capacity * [50, 62, 75][seed as usize % 3] / 100;
     let items: Vec<Vec<u64>> =
-        (0..ITEMS).map(|_| capacity.map(|capacity| draw(rng, capacity / 10, most(capacity))).to_vec()).collect();
+        (0..ITEMS).map(|_| capacity.map(|capacity| draw(rng, capacity / 10, max(capacity))).to_vec()).collect();
     Box::new(move || steps(&vector_packing::search(&capacity, &items, Budget::SECONDS).expect("every item fits a bin")))
 }
 
-/// Ten nodes of several sizes and prices, and some items that must be apart.
+/// Generates a minimum-cost instance with ten nodes of random sizes and prices, one large node, and some pairs of items that must not share a node.
 fn nodes(seed: u64) -> Question {
     let rng = &mut Rng::stream(seed, "nodes");
     let node = |rng: &mut Rng| {
@@ -57,17 +54,17 @@ fn nodes(seed: u64) -> Question {
     };
     let mut nodes: Vec<Node> = (0..10).map(|_| node(rng)).collect();
     nodes.push(Node { capacity: vec![64, 128], cost: 900 });
-    let most = [3, 4, 5][seed as usize % 3];
-    let items: Vec<Vec<u64>> = (0..ITEMS).map(|_| vec![draw(rng, 1, most), draw(rng, 1, 2 * most)]).collect();
+    let max = [3, 4, 5][seed as usize % 3];
+    let items: Vec<Vec<u64>> = (0..ITEMS).map(|_| vec![draw(rng, 1, max), draw(rng, 1, 2 * max)]).collect();
     let apart = [(0, 1), (2, 3), (4, 9)];
     Box::new(move || steps(&min_cost::search(&nodes, &items, &apart, Budget::SECONDS)))
 }
 
-/// Five agents, as the instances of Osman (1995) are drawn, whose capacities are 80 to 95 % of an even share.
+/// Generates a generalised assignment instance as in Osman (1995), with five agents whose capacities are 80 to 95 % of an even share.
 fn agents(seed: u64) -> Question {
     let rng = &mut Rng::stream(seed, "agents");
-    let mut table = |least, most| -> Vec<Vec<u64>> {
-        (0..5).map(|_| (0..ITEMS).map(|_| draw(rng, least, most)).collect()).collect()
+    let mut table = |min, max| -> Vec<Vec<u64>> {
+        (0..5).map(|_| (0..ITEMS).map(|_| draw(rng, min, max)).collect()).collect()
     };
     let cost: Vec<Vec<i64>> = table(15, 25).iter().map(|row| row.iter().map(|&cost| cost as i64).collect()).collect();
     let load = table(5, 25);
@@ -76,26 +73,26 @@ fn agents(seed: u64) -> Question {
     Box::new(move || steps(&generalized_assignment::search(&cost, &load, &capacity, Budget::SECONDS)))
 }
 
-/// Every kind with its instances, the hardest first.
-fn kinds() -> Vec<(&'static str, Vec<Question>)> {
-    let kinds: [Kind; 3] = [("vector packing", vectors), ("least cost", nodes), ("generalised assignment", agents)];
-    let instances = |(name, new): Kind| {
-        let mut questions: Vec<Question> = (0..INSTANCES).map(new).collect();
-        questions.sort_by_cached_key(|question| std::cmp::Reverse(question()));
-        (name, questions)
+/// Returns every problem's name and instances, with the hardest instance first.
+/*>>problems*/ fn kinds() -> Vec<(&'static str, Vec<Question>)> {
+    let problems: [Kind; 3] = [("vector packing", vectors), ("least cost", nodes), ("generalised assignment", agents)];
+    let with_instances = |(name, generate): Kind| {
+        let mut instances: Vec<Question> = (0..INSTANCES).map(generate).collect();
+        instances.sort_by_cached_key(|solve| std::cmp::Reverse(solve()));
+        (name, instances)
     };
-    kinds.map(instances).into()
+    problems.map(with_instances).into()
 }
 
-fn all(questions: &[Question]) -> u64 {
-    questions.iter().map(|question| question()).sum()
+/*>>solve_all*/ fn all(instances: &[Question]) -> u64 {
+    instances.iter().map(|solve| solve()).sum()
 }
 
-/// The placement rules that look for the best.
+/// The placement policies that search for an optimum.
 const RULES: [&str; 6] =
     ["assignment", "knapsack", "vector_packing", "generalized_assignment", "linear_relaxation", "min_cost"];
 
-/// Decisions of a rule: 15 tasks wait for eight nodes, some of which have something already.
+/// Generates decisions for the policy `rule`. In each, 15 tasks wait for eight nodes, some of which are partly occupied.
 fn decisions(rule: &'static str) -> Vec<Question> {
     (0..INSTANCES).map(|seed| decision(rule, seed)).collect()
 }
@@ -117,14 +114,14 @@ fn decision(rule: &str, seed: u64) -> Question {
         node
     };
     let nodes: Vec<NodeState> = (0..8).map(|id| node(rng, id)).collect();
-    let most = [3_000, 4_000, 6_000][seed as usize % 3];
+    let max = [3_000, 4_000, 6_000][seed as usize % 3];
     let task = |rng: &mut Rng, id: u32| Request {
         task: TaskId(id),
         vertex: None,
         work: Duration(draw(rng, 100_000, 9_000_000)),
         key: Key::Task(TaskId(id)),
         region: RegionId(0),
-        demand: Resources { cpu: draw(rng, 500, most) as u32, memory: draw(rng, 500, 2 * most) as u32, disk: 0 },
+        demand: Resources { cpu: draw(rng, 500, max) as u32, memory: draw(rng, 500, 2 * max) as u32, disk: 0 },
         weight: draw(rng, 1, 9) as u32,
     };
     let waiting: Vec<Request<'static>> = (0..ITEMS as u32).map(|id| task(rng, id)).collect();
@@ -147,18 +144,18 @@ mod native {
     use criterion::{Criterion, criterion_group};
 
     fn exact(c: &mut Criterion) {
-        for (name, questions) in kinds() {
+        for (name, instances) in kinds() {
             let mut group = c.benchmark_group(format!("{name}, 15 items"));
             group.sample_size(20);
-            group.bench_function("all 60", |b| b.iter(|| black_box(all(&questions))));
-            group.bench_function("the hardest", |b| b.iter(|| black_box(questions[0]())));
+            group.bench_function("all 60", |b| b.iter(|| black_box(all(&instances))));
+            group.bench_function("the hardest", |b| b.iter(|| black_box(instances[0]())));
             group.finish();
         }
         let mut group = c.benchmark_group("60 decisions on 15 tasks");
         group.sample_size(20);
         for rule in RULES {
-            let questions = decisions(rule);
-            group.bench_function(rule, |b| b.iter(|| black_box(all(&questions))));
+            let instances = decisions(rule);
+            group.bench_function(rule, |b| b.iter(|| black_box(all(&instances))));
         }
         group.finish();
     }
@@ -178,14 +175,14 @@ mod browser {
 
     #[wasm_bindgen_bench]
     fn exact(c: &mut Criterion) {
-        for (name, questions) in kinds() {
-            c.bench_function(&format!("{name}, 15 items/all 60"), |b| b.iter(|| black_box(all(&questions))));
-            c.bench_function(&format!("{name}, 15 items/the hardest"), |b| b.iter(|| black_box(questions[0]())));
+        for (name, instances) in kinds() {
+            c.bench_function(&format!("{name}, 15 items/all 60"), |b| b.iter(|| black_box(all(&instances))));
+            c.bench_function(&format!("{name}, 15 items/the hardest"), |b| b.iter(|| black_box(instances[0]())));
         }
         for rule in RULES {
-            let questions = decisions(rule);
+            let instances = decisions(rule);
             let name = format!("60 decisions on 15 tasks/{rule}");
-            c.bench_function(&name, |b| b.iter(|| black_box(all(&questions))));
+            c.bench_function(&name, |b| b.iter(|| black_box(all(&instances))));
         }
     }
 }

@@ -1,9 +1,6 @@
-//! An hour of simulated time with more than a million events, as a session keeps it: how much memory it takes, and how
-//! long it takes to go anywhere in it. Fails when that is more than 200 MB or 100 ms, which the page promises.
+//! Benchmarks a session that holds one simulated hour with more than a million events: its memory use, and the time to seek to any point. Fails above 200 MB or 100 ms, the limits that the web page promises.
 //!
-//! Two runs: the playground's, in which a control plane of five beats all the time, and 64 workers with little to do but
-//! tasks. The memory is all that the program has in the end, natively and in the browser. Of each thousand moments, some
-//! lie just before a checkpoint and are the furthest from the last one: the longest time is what counts.
+//! There are two runs: the `playground` scenario, whose five control nodes constantly exchange heartbeats, and 64 workers that do little but run tasks. Memory is the whole program's at the end, both natively and in the browser. Some of the random seek targets lie just before a checkpoint and so need the longest replay. The limit applies to the slowest seek.
 //!
 //! Natively: `cargo bench -p switchyard --bench hour`. In Chromium: `cargo xtask bench`, which runs both.
 
@@ -19,8 +16,8 @@ use switchyard::session::Session;
 const HOUR: u64 = 3_600_000_000;
 const MB_MAX: f64 = 200.0;
 const MS_MAX: f64 = 100.0;
-/// Moments that are gone to.
-const MOMENTS: usize = 300;
+/// The number of random seeks.
+/*>>SEEKS*/ const MOMENTS: usize = 300;
 
 fn scenarios() -> [(&'static str, Scenario); 2] {
     let mut playground = builtin::scenario("playground").expect("it is built in");
@@ -38,7 +35,7 @@ workload: [{arrivals: {poisson: {rate: 45}}, service: {exponential: {mean: 1s}}}
     [("playground", playground), ("tasks", tasks.expect("the scenario is sound"))]
 }
 
-/// What was measured of one run.
+/// The measurements of one run.
 struct Measured {
     events: u64,
     simulating_ms: f64,
@@ -62,11 +59,11 @@ fn measure(scenario: Scenario, clock: fn() -> f64, memory: fn() -> f64) -> Measu
         let began = clock();
         session.seek(to);
         black_box(session.view());
-        let took = clock() - began;
-        sum += took;
-        longest = f64::max(longest, took);
+        let elapsed = clock() - began;
+        sum += elapsed;
+        longest = f64::max(longest, elapsed);
     }
-    // A branch from the middle, which shares its past.
+    // Branch off in the middle. The branch shares the earlier history.
     session.seek(Time(HOUR / 2));
     let began = clock();
     session.act(Input::Crash("w1".to_owned())).expect("w1 is up");
@@ -75,7 +72,7 @@ fn measure(scenario: Scenario, clock: fn() -> f64, memory: fn() -> f64) -> Measu
     Measured { events, simulating_ms, mean_ms: sum / MOMENTS as f64, longest_ms: longest, branch_ms, mb: memory() }
 }
 
-fn tell(name: &str, measured: &Measured) -> String {
+/*>>describe*/ fn tell(name: &str, measured: &Measured) -> String {
     let Measured { events, simulating_ms, mean_ms, longest_ms, branch_ms, mb } = measured;
     format!(
         "{name}: {events} events in {:.1} s; going anywhere takes {mean_ms:.1} ms, {longest_ms:.1} ms at most; a branch {branch_ms:.1} ms; {mb:.0} MB with two branches",
@@ -91,18 +88,18 @@ fn check(measured: &Measured) {
 
 #[cfg(not(target_arch = "wasm32"))]
 fn main() {
-    /// How long the processor has been at it, where the system tells: what else runs does not count.
+    /// Returns the process's CPU time in milliseconds, or 0 if unavailable. Other processes do not affect it.
     fn clock() -> f64 {
-        let told = std::fs::read_to_string("/proc/self/schedstat").unwrap_or_default();
-        told.split(' ').next().and_then(|nanos| nanos.parse::<f64>().ok()).unwrap_or(0.0) / 1e6
+        let schedstat = std::fs::read_to_string("/proc/self/schedstat").unwrap_or_default();
+        schedstat.split(' ').next().and_then(|nanos| nanos.parse::<f64>().ok()).unwrap_or(0.0) / 1e6
     }
-    /// What the program has in memory, where the system tells.
+    /// Returns the resident memory in MB, or 0 if unavailable.
     fn memory() -> f64 {
         let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
         let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"));
         line.and_then(|line| line.trim().trim_end_matches(" kB").parse::<f64>().ok()).unwrap_or(0.0) / 1_024.0
     }
-    // `cargo test --benches` only wants to see that it builds.
+    // `cargo test --benches` only checks that the benchmark builds.
     if !std::env::args().any(|argument| argument == "--bench") {
         return;
     }
@@ -120,9 +117,9 @@ mod browser {
     wasm_bindgen_test_configure!(run_in_dedicated_worker);
 
     #[wasm_bindgen_test]
-    fn an_hour_is_at_hand() {
+    fn hour_long_session_stays_within_limits() {
         for (name, scenario) in super::scenarios() {
-            // Memory never shrinks here: the second run has what the first one left.
+            // WebAssembly memory never shrinks, so the second run includes what the first one allocated.
             let memory = || core::arch::wasm32::memory_size(0) as f64 / 16.0;
             let measured = super::measure(scenario, js_sys::Date::now, memory);
             console_log!("hour/{}", super::tell(name, &measured));

@@ -1,13 +1,9 @@
-//! How fast pods are placed: 10,000 pods of ten kinds on 10,000 nodes of four sizes, one after the other.
+//! Benchmarks pod placement: 10,000 pods of ten kinds are placed one by one on 10,000 nodes of four sizes.
 //!
-//! The plain scan is a loop over rows of numbers that does the arithmetic of the kube-scheduler's default plugins and
-//! nothing else: no labels, no taints, no other pods to look out for. The scheduler comes to the same decisions, which
-//! is asserted, by a look at every node and by its tournament. Either way it remembers its last 1,000 decisions so that
-//! their reasons can be worked out; the forgetful one does not. Ratios hold on other machines, times do not.
+//! The baseline ("plain scan") loops over rows of numbers and does only the arithmetic of the kube-scheduler's default plugins, without labels, taints or inter-pod constraints. The benchmark asserts that `Scheduler` makes the same decisions, both by scanning every node and with its tournament tree. In both modes it stores its last 1,000 decisions so that it can explain them, except in the "forgetful" variants. The ratios carry over to other machines, but the absolute times do not.
 //!
 //!
-//! Beside that: 1,000 pods that choose among the same nodes by labels and taints, and 300 pods that are spread over zones
-//! and keep away from each other on 1,000 nodes, which only a look at every node can decide.
+//! Two more cases: 1,000 pods that select among the same nodes by labels and taints, and 300 pods with zone spreading and anti-affinity on 1,000 nodes, which require a full scan.
 //!
 //! `cargo bench -p switchyard --bench placement`
 
@@ -22,9 +18,11 @@ use switchyard::kube::{
 
 const NODES: u32 = 10_000;
 const PODS: usize = 10_000;
+/// The weighted `TaintToleration` score of a node without taints.
+const UNTAINTED_SCORE: i64 = 300;
 
-/// Millicores and bytes.
-type Pair = [i64; 2];
+/// CPU in millicores and memory in bytes.
+/*>>CpuAndMemory*/ type Pair = [i64; 2];
 
 fn sizes(node: u32) -> Pair {
     [[4_000, 16 << 30], [8_000, 32 << 30], [16_000, 32 << 30], [32_000, 128 << 30]][node as usize * 7 % 4]
@@ -39,40 +37,40 @@ fn kind(pod: usize) -> usize {
     pod * 7 % 10
 }
 
-/// What is there and what is taken of one resource.
+/// The capacity and usage of one resource on a node.
 #[derive(Clone, Copy)]
-struct Share {
+/*>>ResourceUsage*/ struct Share {
     allocatable: i64,
     taken: i64,
 }
 
-/// Places all pods by a loop over all nodes: for each pod its node.
-fn plain(nodes: &mut [[Share; 2]]) -> Vec<u32> {
-    let place = |pod| {
-        let asked = request(kind(pod));
+/// Places all pods by scanning all nodes. Returns each pod's node.
+/*>>plain_scan*/ fn plain(nodes: &mut [[Share; 2]]) -> Vec<u32> {
+    let place_pod = |pod| {
+        let requested = request(kind(pod));
         let mut best = -1;
         let mut winner = 0;
-        for (id, shares) in nodes.iter().enumerate() {
-            let lacks = |at: usize| asked[at] > shares[at].allocatable - shares[at].taken;
+        for (id, usages) in nodes.iter().enumerate() {
+            let lacks = |resource: usize| requested[resource] > usages[resource].allocatable - usages[resource].taken;
             if lacks(0) || lacks(1) {
                 continue;
             }
-            let taken = |at: usize| shares[at].taken + asked[at];
-            let least = |at: usize| (shares[at].allocatable - taken(at)) * 100 / shares[at].allocatable;
-            let fraction = |at: usize| (taken(at) as f64 / shares[at].allocatable as f64).min(1.0);
+            let taken = |resource: usize| usages[resource].taken + requested[resource];
+            let least_allocated = |resource: usize| (usages[resource].allocatable - taken(resource)) * 100 / usages[resource].allocatable;
+            let fraction = |resource: usize| (taken(resource) as f64 / usages[resource].allocatable as f64).min(1.0);
             let deviation = ((fraction(0) - fraction(1)) / 2.0).abs();
             let balanced = ((1.0 - deviation) * 100.0) as i64;
-            let total = 300 + (least(0) + least(1)) / 2 + balanced;
+            let total = UNTAINTED_SCORE + (least_allocated(0) + least_allocated(1)) / 2 + balanced;
             if total > best {
                 best = total;
                 winner = id;
             }
         }
         assert!(best >= 0, "there is room for all");
-        nodes[winner].iter_mut().zip(asked).for_each(|(share, asked)| share.taken += asked);
+        nodes[winner].iter_mut().zip(requested).for_each(|(usage, requested)| usage.taken += requested);
         winner as u32
     };
-    (0..PODS).map(place).collect()
+    (0..PODS).map(place_pod).collect()
 }
 
 fn rows() -> Vec<[Share; 2]> {
@@ -97,15 +95,15 @@ fn scheduler(search: Search, remembered: usize) -> (Scheduler, Vec<TemplateId>) 
     (scheduler, templates)
 }
 
-/// Places all pods: for each its node.
-fn place(scheduler: &mut Scheduler, templates: &[TemplateId], pods: usize) -> Vec<u32> {
-    let place = |pod| {
+/// Places `pods` pods with `scheduler`. Returns each pod's node.
+/*>>place_pods*/ fn place(scheduler: &mut Scheduler, templates: &[TemplateId], pods: usize) -> Vec<u32> {
+    let place_pod = |pod| {
         let template = templates[kind(pod) % templates.len()];
         let NodeId(node) = scheduler.schedule(template).node.expect("there is room for all");
         scheduler.bind(template, NodeId(node), pod as i64).expect("the node is there");
         node
     };
-    (0..pods).map(place).collect()
+    (0..pods).map(place_pod).collect()
 }
 
 fn placement(criterion: &mut Criterion) {
@@ -121,18 +119,18 @@ fn placement(criterion: &mut Criterion) {
         ("scheduler, tournament", Search::Index, 1_000),
         ("scheduler, tournament, forgetful", Search::Index, 0),
     ] {
-        let (new, templates) = scheduler(search, remembered);
-        assert_eq!(place(&mut new.clone(), &templates, PODS), expected, "the decisions are the same");
+        let (initial, templates) = scheduler(search, remembered);
+        assert_eq!(place(&mut initial.clone(), &templates, PODS), expected, "the decisions are the same");
         group.bench_function(name, |bencher| {
             let run = |scheduler: &mut Scheduler| black_box(place(scheduler, &templates, PODS));
-            bencher.iter_batched_ref(|| new.clone(), run, BatchSize::LargeInput);
+            bencher.iter_batched_ref(|| initial.clone(), run, BatchSize::LargeInput);
         });
     }
     group.finish();
 }
 
-/// Nodes in three zones, some with fast disks, some less welcome; and pods that mind.
-fn choosy(search: Search) -> (Scheduler, Vec<TemplateId>) {
+/// Builds nodes in three zones, some with fast disks and some with a `PreferNoSchedule` taint, and pods that select among them.
+/*>>with_selective_pods*/ fn choosy(search: Search) -> (Scheduler, Vec<TemplateId>) {
     let (mut scheduler, _) = scheduler(search, 1_000);
     let zone = |number: u32| ("zone".to_owned(), format!("zone-{number}"));
     for id in 0..NODES {
@@ -160,8 +158,8 @@ fn choosy(search: Search) -> (Scheduler, Vec<TemplateId>) {
     (scheduler, templates)
 }
 
-/// Pods of three kinds on 1,000 nodes in ten zones, spread over the zones, no two of a kind on a node.
-fn apart() -> (Scheduler, Vec<TemplateId>) {
+/// Builds 1,000 nodes in ten zones, and three kinds of pods that spread over the zones with at most one of a kind per node.
+/*>>with_anti_affinity*/ fn apart() -> (Scheduler, Vec<TemplateId>) {
     let mut scheduler = Scheduler::default();
     for id in 0..1_000 {
         let name = format!("node-{id}");
@@ -188,14 +186,14 @@ fn choices(criterion: &mut Criterion) {
     let by_index = choosy(Search::Index);
     let expected = place(&mut by_scan.0.clone(), &by_scan.1, 1_000);
     assert_eq!(place(&mut by_index.0.clone(), &by_index.1, 1_000), expected, "the decisions are the same");
-    for (name, pods, (new, templates)) in [
+    for (name, pods, (initial, templates)) in [
         ("1,000 choosy pods, every node", 1_000, by_scan),
         ("1,000 choosy pods, tournament", 1_000, by_index),
         ("300 pods apart", 300, apart()),
     ] {
         group.bench_function(name, |bencher| {
             let run = |scheduler: &mut Scheduler| black_box(place(scheduler, &templates, pods));
-            bencher.iter_batched_ref(|| new.clone(), run, BatchSize::LargeInput);
+            bencher.iter_batched_ref(|| initial.clone(), run, BatchSize::LargeInput);
         });
     }
     group.finish();
