@@ -1,7 +1,6 @@
-//! What course systems and office programs save, as plain text. All input is untrusted.
+//! Converts files from course systems and office programs to plain text. All input is untrusted.
 //!
-//! It is a crate apart from the importers, so that the page, the engine and the library do not carry its dependencies. On its
-//! own it promises no compatibility.
+//! This crate is separate from the importers, so that the web page, the engine and the library do not carry its dependencies. Its own API has no compatibility guarantee.
 
 mod archive;
 mod download;
@@ -19,34 +18,36 @@ pub use table::{TableContent, WorkbookTable, read_table};
 /// A file in memory.
 #[derive(Clone)]
 pub struct File {
-    /// With `/` between its parts.
+    /// The path, with `/` as the separator.
     pub path: String,
-    /// Its content, or why that could not be had.
+    /// The content, or the reason it could not be read.
     pub bytes: Result<Vec<u8>, String>,
 }
 
 impl File {
-    /// The last part of its path.
+    /// Returns the last component of the path.
     pub fn name(&self) -> &str {
         self.path.rsplit('/').next().unwrap_or_default()
     }
 
-    /// True when its name has one of these endings, in any case.
-    pub fn has_extension(&self, endings: &[&str]) -> bool {
-        self.name().rsplit_once('.').is_some_and(|(_, own)| endings.iter().any(|it| it.eq_ignore_ascii_case(own)))
+    /// Returns whether the file name has one of `extensions`, ignoring ASCII case.
+    pub fn has_extension(&self, extensions: &[&str]) -> bool {
+        self.name().rsplit_once('.').is_some_and(|(_, actual)| extensions.iter().any(|extension| extension.eq_ignore_ascii_case(actual)))
     }
 
+    /// Decodes the content as text. A workbook becomes CSV.
+    ///
     /// # Errors
-    /// Why it is no text.
+    /// Returns an error if the file is unreadable, too large or not text.
     pub fn decode_text(&self) -> Result<String> {
         text(self.bytes.as_ref().map_err(|error| anyhow::anyhow!("{error}"))?)
     }
 }
 
-/// The text of a file in any encoding that Windows saves in. A workbook becomes CSV, and so does an archive of submissions.
+/// Decodes a file in any encoding that Windows saves in. A workbook or an archive of submissions becomes CSV.
 ///
 /// # Errors
-/// What the bytes look like instead.
+/// Returns an error if the bytes cannot be converted to text. The message describes what they appear to be.
 pub fn class_text(bytes: &[u8]) -> Result<String> {
     if is_archive(bytes) { submissions_csv(&unpack("", bytes, &mut UnpackBudget::default())?) } else { text(bytes) }
 }

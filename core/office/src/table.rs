@@ -10,9 +10,9 @@ use switchyard_import::table::{ColumnMap, known_column_count};
 const SHEET_FOLDER: &[u8] = b"xl/worksheets/";
 /// The number of filled rows in which a header is looked for.
 const HEADER_ROWS: usize = 10;
-/// The most sheets that are compared.
+/// The maximum number of sheets that are compared.
 const SHEETS_MAX: usize = 100;
-/// A history's header has a word of each of these groups.
+/// Groups of column headings. The header of an operation history has a word from each group.
 const HISTORY_HEADINGS: [&[&str]; 3] =
     [&["client", "process", "thread", "session"], &["operation", "op", "f", "action"], &["value", "val"]];
 /// Operations that mark the second column of a history without a header.
@@ -37,7 +37,7 @@ pub enum TableContent<'a> {
 /// The chosen sheet of a workbook.
 #[non_exhaustive]
 pub struct WorkbookTable {
-    /// The rows, each in the line of its number: CSV, or cells between tabs for [`TableContent::Students`].
+    /// The rows, with row n on line n: CSV, or tab-separated cells for [`TableContent::Students`].
     pub text: String,
     /// The sheet's name, if other visible sheets have cells too.
     pub chosen_sheet: Option<String>,
@@ -48,7 +48,7 @@ pub struct WorkbookTable {
 /// Reads the first sheet among those that look most like `content`. Returns `None` if `bytes` are no xlsx workbook.
 ///
 /// # Errors
-/// Fails if the workbook is damaged, empty or too large.
+/// Returns an error if the workbook is damaged, empty or too large.
 pub fn read_table(bytes: &[u8], content: TableContent) -> Result<Option<WorkbookTable>> {
     if archive::office_part(bytes) != Some("xl/workbook.xml") {
         // A download that was cut off lacks the directory at the archive's end.

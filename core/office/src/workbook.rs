@@ -1,4 +1,4 @@
-//! Workbooks of Excel as CSV: a text for each visible sheet, with each row in the line of its number.
+//! Converts Excel workbooks to CSV: one text for each visible sheet, with row n on line n.
 
 use super::{TEXT_MAX, UnpackBudget, archive};
 use anyhow::{Context as _, Result, anyhow, ensure};
@@ -30,7 +30,7 @@ pub(crate) fn to_csv(bytes: &[u8]) -> Result<String> {
 
 /// Returns the visible sheets in the order of their tabs. Together they have at most [`TEXT_MAX`] bytes of text.
 pub(crate) fn read_sheets(bytes: &[u8]) -> Result<Vec<Sheet>> {
-    // The reader of workbooks has no bound of its own.
+    // The xlsx reader has no size limit, so unpack the workbook within a budget first.
     for part in archive::entries("", bytes, &mut UnpackBudget::default())? {
         part.bytes.map_err(|error| anyhow!("the workbook is damaged: {error}"))?;
     }
