@@ -1,8 +1,6 @@
 //! The web server of `switchyard serve`, `cargo xtask serve` and the end-to-end tests.
 //!
-//! It listens on 127.0.0.1 only, and answers `GET` and `HEAD` with what its caller makes of the path. A request for another
-//! host's name is refused: by DNS rebinding a foreign page could otherwise read the answers as its own. There is no TLS and no
-//! login, and it must not know the simulator.
+//! The server listens on 127.0.0.1 only, and answers `GET` and `HEAD` through a handler that the caller supplies. Requests for any other host name are refused, because a foreign page could otherwise read the responses through DNS rebinding. There is no TLS and no login. This crate must not depend on the simulator.
 
 mod reply;
 mod site;
@@ -19,9 +17,9 @@ use std::sync::Arc;
 use std::thread;
 use tiny_http::{Method, Request};
 
-/// Answers that are sent at once; further requests wait. A browser opens 6 connections to a host.
+/// The number of requests handled concurrently; further requests wait. A browser opens 6 connections to a host.
 const THREADS: usize = 24;
-/// The names of this machine. The port may be any, since a tunnel changes it.
+/// The accepted host names. Any port is accepted, since a tunnel may change it.
 const HOSTS: [&str; 3] = ["127.0.0.1", "localhost", "[::1]"];
 
 /// A running server. It stops answering when it is dropped; open connections stay until their clients close them.
@@ -30,11 +28,11 @@ pub struct Server {
     port: u16,
 }
 
-/// What a request asks for.
+/// The target of an HTTP request.
 pub struct Target<'a> {
     /// Path and query, as they were sent.
     pub url: &'a str,
-    /// Invariant: decoded and relative, with no part that leads upwards on any system.
+    /// The decoded, relative path. Invariant: no component leads to a parent directory on any platform.
     pub path: &'a str,
 }
 
@@ -42,27 +40,27 @@ impl Server {
     /// Answers the requests that come to `listener`, which is from [`listen`].
     ///
     /// # Errors
-    /// When the system gives no more threads.
-    pub fn start(listener: TcpListener, answer: impl Fn(&Target) -> Reply + Send + Sync + 'static) -> Result<Self> {
+    /// Returns an error if the socket cannot be configured or a thread cannot be spawned.
+    pub fn start(listener: TcpListener, handler: impl Fn(&Target) -> Reply + Send + Sync + 'static) -> Result<Self> {
         let port = listener.local_addr()?.port();
         // Connections inherit this. Without it a body waits up to 40 ms for the acknowledgement of its headers.
         SockRef::from(&listener).set_tcp_nodelay(true)?;
         let http = tiny_http::Server::from_listener(listener, None).map_err(|error| anyhow!(error))?;
         let server = Self { http: Arc::new(http), port };
-        let answer = Arc::new(answer);
+        let handler = Arc::new(handler);
         for _ in 0..THREADS {
             let http = Arc::clone(&server.http);
-            let answer = Arc::clone(&answer);
+            let handler = Arc::clone(&handler);
             thread::Builder::new().spawn(move || {
                 for request in http.incoming_requests() {
-                    reply_to(&request, &*answer).send(request);
+                    reply_to(&request, &*handler).send(request);
                 }
             })?;
         }
         Ok(server)
     }
 
-    /// Its port on 127.0.0.1.
+    /// Returns the server's port on 127.0.0.1.
     pub fn port(&self) -> u16 {
         self.port
     }
@@ -74,10 +72,10 @@ impl Drop for Server {
     }
 }
 
-/// Takes a port on 127.0.0.1. Port 0 means any free one.
+/// Binds a port on 127.0.0.1. Port 0 means any free one.
 ///
 /// # Errors
-/// When the port is busy or forbidden.
+/// Returns an error if the port is busy or forbidden.
 pub fn listen(port: u16) -> Result<TcpListener> {
     match TcpListener::bind((Ipv4Addr::LOCALHOST, port)) {
         Ok(listener) => Ok(listener),
@@ -88,14 +86,14 @@ pub fn listen(port: u16) -> Result<TcpListener> {
     }
 }
 
-/// Shows an address in the user's browser, or says that there is none.
+/// Opens `address` in the user's browser, or prints a message if there is no browser.
 pub fn open_browser(address: &str) {
     if open::that_detached(address).is_err() {
         eprintln!("There is no browser to open here: visit the address yourself.");
     }
 }
 
-fn reply_to(request: &Request, answer: &impl Fn(&Target) -> Reply) -> Reply {
+fn reply_to(request: &Request, handler: &impl Fn(&Target) -> Reply) -> Reply {
     let host = request.headers().iter().find(|header| header.field.equiv("Host"));
     if !host.is_some_and(|host| is_this_machine(host.value.as_str())) {
         return Reply::refusal(403, "this server answers only as 127.0.0.1 or localhost");
@@ -104,20 +102,20 @@ fn reply_to(request: &Request, answer: &impl Fn(&Target) -> Reply) -> Reply {
         return Reply::refusal(405, "only GET and HEAD").with("Allow: GET, HEAD");
     }
     let url = request.url();
-    path_of(url).map_or_else(Reply::missing, |path| answer(&Target { url, path: &path }))
+    path_of(url).map_or_else(Reply::missing, |path| handler(&Target { url, path: &path }))
 }
 
 fn is_this_machine(host: &str) -> bool {
     let name = host.rsplit_once(':').filter(|(_, port)| port.parse::<u16>().is_ok()).map_or(host, |(name, _)| name);
-    HOSTS.iter().any(|own| own.eq_ignore_ascii_case(name))
+    HOSTS.iter().any(|allowed| allowed.eq_ignore_ascii_case(name))
 }
 
-/// The relative path that an address names; nothing when it leads upwards, or on Windows to a drive or a stream.
+/// Returns the relative path in `url`, or `None` if it leads to a parent directory, or on Windows to a drive or an alternate data stream.
 fn path_of(url: &str) -> Option<String> {
     let path = percent_decode_str(url.strip_prefix('/')?.split('?').next()?).decode_utf8().ok()?;
     let parts: Vec<_> = path.split('/').filter(|part| !part.is_empty() && *part != ".").collect();
-    let is_plain = |part: &&str| *part != ".." && !part.contains(['\\', ':', '\0']);
-    parts.iter().all(is_plain).then(|| parts.join("/"))
+    let is_safe = |part: &&str| *part != ".." && !part.contains(['\\', ':', '\0']);
+    parts.iter().all(is_safe).then(|| parts.join("/"))
 }
 
 #[cfg(test)]
@@ -125,7 +123,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_address_names_a_path_below_the_root_or_nothing() {
+    fn path_of_rejects_paths_outside_the_root() {
         let cases = [
             ("/", Some("")),
             ("//lessons/./a%20b.html?x=../1", Some("lessons/a b.html")),
@@ -143,10 +141,10 @@ mod tests {
     }
 
     #[test]
-    fn a_host_is_this_machine_by_its_whole_name() {
-        let own = ["127.0.0.1:8080", "LocalHost", "[::1]:9000", "[::1]"];
+    fn host_check_matches_the_whole_name() {
+        let local = ["127.0.0.1:8080", "LocalHost", "[::1]:9000", "[::1]"];
         let foreign = ["example.org", "localhost.example.org:8080", "127.0.0.1:80@example.org", ""];
-        assert_eq!(own.map(is_this_machine), [true; 4]);
+        assert_eq!(local.map(is_this_machine), [true; 4]);
         assert_eq!(foreign.map(is_this_machine), [false; 4]);
     }
 }

@@ -1,10 +1,9 @@
-//! The files of a folder as a static host sends them: no listings, no fallback pages, no injected scripts.
+//! Serves a folder like a static host: no listings, no fallback pages, no injected scripts.
 
 use crate::{Reply, Target};
 use std::path::Path;
 
-/// The headers of every file of the site. The first lets other pages load modules. The content security policy is within each
-/// page, and nothing forbids frames, since figures run in them.
+/// The headers sent with every file of the site. The first lets other origins load modules. Each page contains its own content security policy. Framing is allowed, since embedded figures run in frames.
 pub const SITE_HEADERS: [&str; 4] = [
     "Access-Control-Allow-Origin: *",
     "X-Content-Type-Options: nosniff",
@@ -12,16 +11,15 @@ pub const SITE_HEADERS: [&str; 4] = [
     "Permissions-Policy: camera=(), microphone=(), geolocation=()",
 ];
 
-/// A service worker that keeps nothing, and deletes what the site's own has kept for this port.
-const FORGETTING: &str = "addEventListener('install', () => skipWaiting());
+/// A service worker that caches nothing, and deletes what the site's real service worker has cached for this port.
+/*>>CACHE_CLEARING_WORKER*/ const FORGETTING: &str = "addEventListener('install', () => skipWaiting());
 addEventListener('activate', (event) => event.waitUntil(Promise.all([
   registration.unregister(),
   caches.keys().then((names) => Promise.all(names.filter((name) => name.startsWith('switchyard ')).map((name) => caches.delete(name)))),
 ])));
 ";
 
-/// The file below `folder` that is asked for, or a folder's `index.html`. A file with a twin that ends in `.gz` is sent as that.
-/// A link that leads out of the folder is not followed.
+/// Serves the requested file below `folder`, or a directory's `index.html`. If a `.gz` version of the file exists, that is sent instead. Symbolic links that lead out of `folder` are not followed.
 pub fn site_file(folder: &Path, target: &Target) -> Reply {
     let mut file = folder.join(target.path);
     let is_folder = file.is_dir();
@@ -29,19 +27,19 @@ pub fn site_file(folder: &Path, target: &Target) -> Reply {
         file.push("index.html");
     }
     let (path, query) = target.url.split_at(target.url.find('?').unwrap_or(target.url.len()));
-    let packed = || Some(bytes_within(folder, &file.with_added_extension("gz"))?.with("Content-Encoding: gzip"));
+    let gzipped = || Some(bytes_within(folder, &file.with_added_extension("gz"))?.with("Content-Encoding: gzip"));
     let reply = match bytes_within(folder, &file) {
         None => Reply::missing(),
-        // The page's relative links need the slash. With 2 at its start the address would name a host.
+        // The page's relative links need the trailing slash. With two leading slashes the address would name a host.
         Some(_) if is_folder && !path.ends_with('/') => {
             Reply::redirect(&format!("/{}/{query}", path.trim_start_matches('/')))
         }
-        Some(plain) => packed().unwrap_or(plain).typed(&file),
+        Some(uncompressed) => gzipped().unwrap_or(uncompressed).typed(&file),
     };
     SITE_HEADERS.into_iter().fold(reply, Reply::with)
 }
 
-/// The same without the site's service worker, so that the reader of a new version never sees the one before.
+/// Serves a file like [`site_file`], but disables the site's service worker so that visitors never see a stale version.
 pub fn uncached_site_file(folder: &Path, target: &Target) -> Reply {
     if Path::new(target.path).ends_with("sw.js") { Reply::text("sw.js", FORGETTING) } else { site_file(folder, target) }
 }
