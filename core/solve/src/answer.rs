@@ -1,29 +1,32 @@
-//! Answers as JSON: fields in the order in which they are made, numbers to six decimals, whole ones without any.
+//! JSON output for solved exercises. Fields keep their insertion order, numbers are rounded to six decimals, and integers have no decimal point.
 
 use super::Problem;
 use serde::ser::{Serialize, SerializeMap, Serializer};
 use serde_json::Value;
 use switchyard_scenario::Note;
 
+/// A bound just under 2⁵³, below which an `f64` represents every integer exactly.
+const EXACT_INTEGER_LIMIT: f64 = 9e15;
+
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Answer {
     Number(f64),
-    /// A number with all its digits.
+    /// A number that is written without rounding.
     Exact(f64),
     Flag(bool),
     Text(String),
-    /// Something of the case itself, such as an id, as it was written there.
+    /// A JSON value that is written unchanged, such as an id from the input.
     Verbatim(Value),
     List(Vec<Answer>),
     Record(Vec<(&'static str, Answer)>),
-    /// By names that the case gives.
+    /// An object whose keys come from the input.
     Map(Vec<(String, Answer)>),
-    /// `null`: there is none.
+    /// JSON `null`.
     Null,
 }
 
 impl Answer {
-    /// False when some number in it is too large to be written, or none at all.
+    /// Returns whether no number in the answer is infinite or NaN.
     pub(super) fn is_finite(&self) -> bool {
         match self {
             Self::Number(number) | Self::Exact(number) => number.is_finite(),
@@ -36,8 +39,8 @@ impl Answer {
 
     pub(super) fn has_key(&self, key: &str) -> bool {
         match self {
-            Self::Record(fields) => fields.iter().any(|(own, _)| *own == key),
-            Self::Map(fields) => fields.iter().any(|(own, _)| own == key),
+            Self::Record(fields) => fields.iter().any(|(name, _)| *name == key),
+            Self::Map(fields) => fields.iter().any(|(name, _)| name == key),
             _ => false,
         }
     }
@@ -58,7 +61,7 @@ impl Answer {
     }
 }
 
-/// The answer to a case that has this label, its id or name.
+/// Combines a case's answer or error with its `label`, which is its `id` or `name` field.
 pub(super) fn labelled(label: Option<(&'static str, Value)>, answer: Result<Answer, Problem>) -> Answer {
     let label = label.map(|(key, value)| (key, Answer::Verbatim(value)));
     Answer::Record(match answer {
@@ -72,7 +75,7 @@ pub(super) fn labelled(label: Option<(&'static str, Value)>, answer: Result<Answ
     })
 }
 
-/// The answer to something that has no label.
+/// Returns an error answer without a label.
 pub(super) fn problem(problem: &Problem) -> Answer {
     Answer::Record(vec![("error", path_and_message(problem))])
 }
@@ -84,7 +87,7 @@ fn path_and_message(problem: &Problem) -> Answer {
     ])
 }
 
-/// A record of numbers.
+/// Builds a record of numbers.
 pub(super) fn numbers(fields: impl IntoIterator<Item = (&'static str, f64)>) -> Answer {
     Answer::Record(fields.into_iter().map(|(key, number)| (key, Answer::Number(number))).collect())
 }
@@ -114,9 +117,9 @@ fn serialize_fields<S: Serializer>(fields: &[(impl AsRef<str>, Answer)], seriali
 }
 
 fn serialize_number<S: Serializer>(number: f64, serializer: S) -> Result<S::Ok, S::Error> {
-    // Beyond this a double has no six decimals left to round.
+    // Larger `f64` values do not have six decimals of precision.
     let rounded = if number.abs() < 9e9 { (number * 1e6).round() / 1e6 } else { number };
-    if rounded == rounded.trunc() && rounded.abs() < 9e15 {
+    if rounded == rounded.trunc() && rounded.abs() < EXACT_INTEGER_LIMIT {
         serializer.serialize_i64(rounded as i64)
     } else {
         serializer.serialize_f64(rounded)

@@ -1,5 +1,4 @@
-//! Load balancing: who gets each request. The picks are those of the leaves that a scenario names. Here are the kinds
-//! that go by turns and load; `hashing` has those that go by keys, `regions` those that go by region.
+//! Load balancing exercises: which backend gets each request. They use the same policy implementations as scenarios. This module covers round robin and least connections, `hashing` covers key-based policies, and `regions` covers region-based ones.
 
 pub(super) mod hashing;
 pub(super) mod regions;
@@ -13,58 +12,57 @@ use switchyard_base::ids::{NodeId, RegionId, Resources, TaskId};
 use switchyard_base::rng::Rng;
 use switchyard_policies::balance::{BalancePolicy, Balancer, Context, Key, NodeState, Request};
 
-/// Backends are letters, so there are at most so many.
+/// The maximum number of backends. Each is named by one letter.
 const BACKENDS_MAX: usize = 26;
 
 /// The largest weight.
 const WEIGHT_MAX: i64 = 1_000_000;
 
-/// The most picks of one answer.
+/// The maximum number of picks in one answer.
 const PICKS_MAX: u64 = 1_000_000;
 
-/// `weights` → `sequence_one_cycle`: as many picks as the weights sum to, over their greatest common divisor.
+/// Computes `sequence_one_cycle` from `weights`. The cycle's length is the sum of the weights divided by their greatest common divisor.
 pub(super) fn smooth_weighted_round_robin(case: &JsonInput) -> Result<Answer, Problem> {
     cycle(case, "smooth_weighted_round_robin", "sequence_one_cycle")
 }
 
-/// `weights` → `sequence`: one cycle too.
+/// Computes `sequence`, one cycle of picks, from `weights`.
 pub(super) fn lvs_weighted_round_robin(case: &JsonInput) -> Result<Answer, Problem> {
     cycle(case, "lvs_weighted_round_robin", "sequence")
 }
 
-fn cycle(case: &JsonInput, policy: &str, answer: &'static str) -> Result<Answer, Problem> {
+fn cycle(case: &JsonInput, policy: &str, output_key: &'static str) -> Result<Answer, Problem> {
     let nodes = read_nodes(case)?;
     let sum: u64 = nodes.iter().map(|node| u64::from(node.weight)).sum();
     let picks = sum / nodes.iter().map(|node| u64::from(node.weight)).fold(0, greatest_common_divisor);
     if picks > PICKS_MAX {
         return Err(case.problem_at("weights", format!("one cycle is {picks} picks: expected at most {PICKS_MAX}")));
     }
-    let mut bench = BalancerHarness::new(policy);
-    let sequence = (0..picks).map(|_| letter(bench.pick(&nodes))).collect();
-    Ok(Answer::Record(vec![(answer, Answer::Text(sequence))]))
+    let mut harness = BalancerHarness::new(policy);
+    let sequence = (0..picks).map(|_| letter(harness.pick(&nodes))).collect();
+    Ok(Answer::Record(vec![(output_key, Answer::Text(sequence))]))
 }
 
-/// `weights`, `ops` → `nginx`: the backend of each request, in order. `["req", k]` is a request that stays until
-/// `["done", k]`.
+/// Computes the output `nginx`, the backend of each request in order, from `weights` and `ops`. `["req", k]` starts a request that stays active until `["done", k]`.
 pub(super) fn least_connections(case: &JsonInput) -> Result<Answer, Problem> {
     let mut nodes = read_nodes(case)?;
-    let mut bench = BalancerHarness::new("least_connections");
-    let mut held: BTreeMap<i64, NodeId> = BTreeMap::new();
+    let mut harness = BalancerHarness::new("least_connections");
+    let mut active_requests: BTreeMap<i64, NodeId> = BTreeMap::new();
     let mut sequence = String::new();
     for op in case.list("ops")? {
-        let (what, request) = read_op(&op)?;
-        if what == "req" {
-            let chosen = bench.pick(&nodes);
-            if held.insert(request, chosen).is_some() {
+        let (verb, request) = read_op(&op)?;
+        if verb == "req" {
+            let chosen = harness.pick(&nodes);
+            if active_requests.insert(request, chosen).is_some() {
                 return Err(op.problem(format!("request {request} is already there")));
             }
             nodes[chosen.index()].active += 1;
             sequence.push(letter(chosen));
         } else {
             let node =
-                held.remove(&request).ok_or_else(|| op.problem(format!("there is no request {request} to end")))?;
+                active_requests.remove(&request).ok_or_else(|| op.problem(format!("there is no request {request} to end")))?;
             nodes[node.index()].active -= 1;
-            bench.balancer.finished(Time::ZERO, node, TaskId(0), None);
+            harness.balancer.finished(Time::ZERO, node, TaskId(0), None);
         }
     }
     Ok(Answer::Record(vec![("nginx", Answer::Text(sequence))]))
@@ -72,14 +70,14 @@ pub(super) fn least_connections(case: &JsonInput) -> Result<Answer, Problem> {
 
 fn read_op<'a>(op: &JsonInput<'a>) -> Result<(&'a str, i64), Problem> {
     let parts = op.items()?;
-    let [what, request] = &parts[..] else { return Err(op.mismatch(r#"["req", k] or ["done", k]"#)) };
-    match what.as_text()? {
+    let [verb, request] = &parts[..] else { return Err(op.mismatch(r#"["req", k] or ["done", k]"#)) };
+    match verb.as_text()? {
         word @ ("req" | "done") => Ok((word, request.as_integer(0, i64::MAX)?)),
-        _ => Err(what.mismatch(r#""req" or "done""#)),
+        _ => Err(verb.mismatch(r#""req" or "done""#)),
     }
 }
 
-/// A balancer with what it wants to know of the world.
+/// A balancer with the context it needs to run outside a simulation.
 pub(super) struct BalancerHarness {
     balancer: Box<dyn Balancer>,
     rng: Rng,
@@ -91,7 +89,7 @@ impl BalancerHarness {
         Self { balancer: policy.build(), rng: Rng::stream(0, "balance") }
     }
 
-    /// Idle nodes with these weights.
+    /// Returns one idle node for each weight.
     pub(super) fn idle_nodes(weights: &[u32]) -> Vec<NodeState> {
         let node =
             |(id, &weight): (usize, &u32)| NodeState::idle(NodeId(id as u16), NodeId(id as u16).to_string(), weight);
@@ -102,12 +100,12 @@ impl BalancerHarness {
         self.pick_for_work(Duration::SECOND, nodes)
     }
 
-    /// The node for a task of this work.
+    /// Picks the node for a task of length `work`.
     pub(super) fn pick_for_work(&mut self, work: Duration, nodes: &[NodeState]) -> NodeId {
         self.choose(work, Key::Task(TaskId(0)), nodes)
     }
 
-    /// The node for a task about `key`.
+    /// Picks the node for a task with the hash key `key`.
     fn pick_by_key(&mut self, key: &str, nodes: &[NodeState]) -> NodeId {
         self.choose(Duration::SECOND, Key::Named(key), nodes)
     }
@@ -127,7 +125,7 @@ impl BalancerHarness {
     }
 }
 
-/// Nodes with the weights of the case. Those of weight 0 take no part.
+/// Builds nodes from the case's `weights`. Nodes of weight 0 are not eligible.
 fn read_nodes(case: &JsonInput) -> Result<Vec<NodeState>, Problem> {
     let weights = case.list("weights")?;
     if weights.is_empty() || weights.len() > BACKENDS_MAX {
@@ -138,7 +136,7 @@ fn read_nodes(case: &JsonInput) -> Result<Vec<NodeState>, Problem> {
     Ok(nodes)
 }
 
-/// Weights from 0 on, not all of them 0.
+/// Reads non-negative weights, at least one of which must be positive.
 fn read_weights(case: &JsonInput, weights: &[JsonInput]) -> Result<Vec<u32>, Problem> {
     let weights = weights.iter().map(|weight| Ok(weight.as_integer(0, WEIGHT_MAX)? as u32));
     let weights = weights.collect::<Result<Vec<_>, _>>()?;
@@ -149,7 +147,7 @@ fn read_weights(case: &JsonInput, weights: &[JsonInput]) -> Result<Vec<u32>, Pro
     }
 }
 
-fn letter(node: NodeId) -> char {
+/*>>backend_char*/ fn letter(node: NodeId) -> char {
     char::from(b'a' + node.0 as u8)
 }
 
@@ -176,7 +174,7 @@ pub(super) mod tests {
     }
 
     #[test]
-    fn backends_are_picked_as_the_rules_say() {
+    fn balancers_pick_the_expected_backends() {
         for (kind, case, expected) in [
             ("smooth_weighted_round_robin", r#"{"weights": [4, 2, 1]}"#, r#"{"sequence_one_cycle":"abacaba"}"#),
             ("smooth_weighted_round_robin", r#"{"weights": [2, 2]}"#, r#"{"sequence_one_cycle":"ab"}"#),
@@ -195,7 +193,7 @@ pub(super) mod tests {
     }
 
     #[test]
-    fn what_makes_no_sense_is_an_error_in_its_place() {
+    fn invalid_input_is_reported_with_its_path() {
         for (kind, case, path, message) in [
             ("smooth_weighted_round_robin", r#"{"weights": []}"#, "weights", "expected 1 to 26 weights, not 0"),
             (

@@ -1,4 +1,4 @@
-//! CPU scheduling: when each job runs. The world runs a scenario made from the case, one tick a second.
+//! CPU scheduling exercises: when each job runs. Each case is converted to a scenario and simulated, with one second per tick.
 
 mod bounds;
 mod chart;
@@ -23,16 +23,16 @@ use switchyard_scenario::{Additions, Bursts, Io, IoBurst, RunConfig, Source, Tas
 use switchyard_world::world::World;
 use weights::{Weight, read_weights};
 
-/// The most jobs of one case.
+/// The maximum number of jobs in one case.
 const JOBS_MAX: usize = 100_000;
 
-/// Priorities lie between this and its negative, as in scenarios.
+/// The maximum absolute value of a priority, as in scenarios.
 const PRIORITY_MAX: i64 = 1_000_000;
 
-/// The most steps of the world for one case; what the other bounds allow stays below it.
+/// The maximum number of simulation steps for one case. Cases within the other limits stay below it.
 const STEPS_MAX: u64 = 100_000_000;
 
-/// The policies, as exercises call them, and the leaf that each is.
+/// Policy names used in exercises, each with the key of the queue policy that implements it.
 const POLICIES: &[(&str, &str)] = &[
     ("fcfs", "fcfs"),
     ("sjf", "sjf"),
@@ -68,7 +68,7 @@ struct Job {
     arrival: Time,
     length: Duration,
     priority: Option<i32>,
-    /// Counted from the same start as arrivals.
+    /// The absolute deadline, on the same time axis as `arrival`.
     deadline: Option<Time>,
     period: Option<Duration>,
     weight: Weight,
@@ -76,8 +76,7 @@ struct Job {
     bursts: Vec<IoBurst>,
 }
 
-/// `policy`, `jobs`, and at will `params` and `tie_break` → `per_job`, `avg`, `trace`, `makespan`, and for
-/// weights `sum_weighted_completion`; of a lottery `winner_sequence`, `finish`; with `tasks` instead of jobs see [`periodic`].
+/// Schedules `jobs` under `policy`, with the optional `params` and `tie_break`. The answer has `per_job`, `avg`, `trace` and `makespan`, plus `sum_weighted_completion` for `wspt`. A lottery's answer has `winner_sequence` and `finish` instead. A case with `tasks` instead of `jobs` goes to [`periodic`].
 pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let policy = read_policy(case)?;
     let params = case.object_or_empty("params")?;
@@ -94,12 +93,12 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     // Ties go to the lower id, and the world numbers tasks in the order in which they are listed.
     let mut order: Vec<usize> = (0..jobs.len()).collect();
     order.order_by(|&a, &b| jobs[a].arrival.cmp(&jobs[b].arrival).then_with(|| compare_ids(&jobs[a].id, &jobs[b].id)));
-    // Every deadline is moved by as much, so that all are after their arrivals; no order tells the difference.
-    let ahead = |job: &Job| Some(job.arrival.since(job.deadline?).0 + 1);
-    let ahead = Duration(jobs.iter().filter_map(ahead).max().unwrap_or(0));
-    let task = |&place: &usize| {
-        let Job { arrival, length, priority, deadline, period, weight, io, .. } = jobs[place];
-        let deadline = deadline.map(|deadline| (deadline + ahead).since(arrival));
+    // Shift all deadlines equally so that each lies after its job's arrival. The shift does not affect the scheduling order.
+    let needed_shift = |job: &Job| Some(job.arrival.since(job.deadline?).0 + 1);
+    let deadline_shift = Duration(jobs.iter().filter_map(needed_shift).max().unwrap_or(0));
+    let task = |&index: &usize| {
+        let Job { arrival, length, priority, deadline, period, weight, io, .. } = jobs[index];
+        let deadline = deadline.map(|deadline| (deadline + deadline_shift).since(arrival));
         let arrival = Time(arrival.0 * scale);
         let length = Duration(timeshare::held_time(&policy, length).0 * scale);
         TaskSpec { deadline, period, weight: Some(weight.whole), io, ..scenarios::task(arrival, length, priority) }
@@ -115,7 +114,7 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         let message = "with several servers, a job begins and ends with a CPU burst";
         return Err(case.problem_at(&format!("jobs[{job}].bursts"), message));
     }
-    // A central queue does not tell why it gave a task out.
+    // Levels are only known with one server, because a central queue does not report the scores behind its choices.
     let levels = (policy.key() == "mlfq" && servers == 1).then(|| policy.keyed_values().integer("num_queues"));
     let mut chart = Chart::new(order.len());
     chart.kind = match policy.key() {
@@ -138,8 +137,8 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
 
 fn run(case: &JsonInput, mut config: RunConfig, context_switch: Duration, chart: &mut Chart) -> Result<(), Problem> {
     config.additions.context_switch = context_switch;
-    for given in config.unread_queue_params().into_iter().filter_map(|param| case.value().get("params")?.get(param)) {
-        case.field_reads().mark_unread(given);
+    for input in config.unread_queue_params().into_iter().filter_map(|param| case.value().get("params")?.get(param)) {
+        case.field_reads().mark_unread(input);
     }
     let mut world = World::from_config(&config).map_err(|problem| case.problem(problem.to_string()))?;
     if world.run_some(Time::NEVER, STEPS_MAX, chart) {
@@ -151,15 +150,15 @@ fn run(case: &JsonInput, mut config: RunConfig, context_switch: Duration, chart:
 
 fn read_policy(case: &JsonInput) -> Result<QueuePolicy, Problem> {
     let name = case.text("policy")?;
-    let Some((_, key)) = POLICIES.iter().find(|(known, _)| *known == name) else {
-        let known: Vec<_> = POLICIES.iter().map(|(known, _)| *known).collect();
+    let Some((_, key)) = POLICIES.iter().find(|(alias, _)| *alias == name) else {
+        let aliases: Vec<_> = POLICIES.iter().map(|(alias, _)| *alias).collect();
         let message =
-            format!("there is no policy {} here: expected one of {}", quote_truncated(name), known.join(", "));
+            format!("there is no policy {} here: expected one of {}", quote_truncated(name), aliases.join(", "));
         return Err(case.problem_at("policy", message));
     };
     let mut policy = QueuePolicy::new(key).expect("the table has the leaf of every policy here");
     let params = case.object_or_empty("params")?;
-    let tie_break = case.optional("tie_break")?.map_or(Ok(""), |words| words.as_text())?;
+    let tie_break = case.optional("tie_break")?.map_or(Ok(""), |input| input.as_text())?;
     if *key == "round_robin" {
         let source = case.optional("source")?.and_then(|source| source.value().as_str()).unwrap_or_default();
         policy = policy.with("arrival_first", Value::Flag(arrival_first(tie_break, source)));
@@ -173,60 +172,59 @@ fn read_policy(case: &JsonInput) -> Result<QueuePolicy, Problem> {
     if let Some(policy) = timeshare::read_timeshare_policy(key, &params)? {
         return Ok(policy);
     }
-    let named = match name {
+    let implied_by_name = match name {
         "priority_nonpreemptive" => Some(("preemptive", Value::Flag(false))),
         "priority_preemptive" | "priority_preemptive_resume" => Some(("preemptive", Value::Flag(true))),
         "dm" | "deadline_monotonic" => Some(("by", Value::Choice(1))),
         _ => None,
     };
-    with_params(policy, named.into_iter().collect(), &params)
+    with_params(policy, implied_by_name.into_iter().collect(), &params)
 }
 
-/// The policy with the values in `known`, and with what the case gives for its other parameters under their own names.
-fn with_params(mut policy: QueuePolicy, known: Vec<(&str, Value)>, params: &JsonInput) -> Result<QueuePolicy, Problem> {
-    for param in policy.entry().params.iter().filter(|param| known.iter().all(|(key, _)| *key != param.key)) {
-        if let Some(given) = params.optional(param.key)? {
-            let value = read_param(&given, &param.kind)?;
-            policy.set(param.key, value).map_err(|message| given.problem(message))?;
+/// Returns `policy` with the parameter values in `fixed`. Its other parameters are read from `params` by key.
+fn with_params(mut policy: QueuePolicy, fixed: Vec<(&str, Value)>, params: &JsonInput) -> Result<QueuePolicy, Problem> {
+    for param in policy.entry().params.iter().filter(|param| fixed.iter().all(|(key, _)| *key != param.key)) {
+        if let Some(input) = params.optional(param.key)? {
+            let value = read_param(&input, &param.kind)?;
+            policy.set(param.key, value).map_err(|message| input.problem(message))?;
         }
     }
-    Ok(known.into_iter().fold(policy, |policy, (key, value)| policy.with(key, value)))
+    Ok(fixed.into_iter().fold(policy, |policy, (key, value)| policy.with(key, value)))
 }
 
-fn read_param(given: &JsonInput, kind: &ParamKind) -> Result<Value, Problem> {
+fn read_param(input: &JsonInput, kind: &ParamKind) -> Result<Value, Problem> {
     Ok(match kind {
-        ParamKind::Duration { .. } => Value::Duration(read_ticks(given)?),
-        ParamKind::Integer { min, max, .. } => Value::Integer(given.as_integer(*min, *max)?),
-        ParamKind::Real { .. } => Value::Real(given.as_number()?),
-        ParamKind::Flag { .. } => Value::Flag(given.as_flag()?),
+        ParamKind::Duration { .. } => Value::Duration(read_ticks(input)?),
+        ParamKind::Integer { min, max, .. } => Value::Integer(input.as_integer(*min, *max)?),
+        ParamKind::Real { .. } => Value::Real(input.as_number()?),
+        ParamKind::Flag { .. } => Value::Flag(input.as_flag()?),
         ParamKind::Choice { options, .. } => {
-            let text = given.as_text()?;
-            let place = options.iter().position(|option| *option == text);
-            Value::Choice(place.ok_or_else(|| given.mismatch(&kind.to_string()))?)
+            let text = input.as_text()?;
+            let index = options.iter().position(|option| *option == text);
+            Value::Choice(index.ok_or_else(|| input.mismatch(&kind.to_string()))?)
         }
         ParamKind::Durations { .. } => {
-            Value::Durations(one_or_many(given)?.iter().map(read_ticks).collect::<Result<_, _>>()?)
+            Value::Durations(one_or_many(input)?.iter().map(read_ticks).collect::<Result<_, _>>()?)
         }
         ParamKind::Integers { min, max, .. } => {
-            let list = one_or_many(given)?;
+            let list = one_or_many(input)?;
             Value::Integers(list.iter().map(|entry| entry.as_integer(*min, *max)).collect::<Result<_, _>>()?)
         }
     })
 }
 
-/// A list, or one entry of it alone.
-fn one_or_many<'a>(given: &JsonInput<'a>) -> Result<Vec<JsonInput<'a>>, Problem> {
-    if given.value().is_array() { given.items() } else { Ok(vec![given.clone()]) }
+/// Returns the items of a list, or a single value as a one-item list.
+fn one_or_many<'a>(input: &JsonInput<'a>) -> Result<Vec<JsonInput<'a>>, Problem> {
+    if input.value().is_array() { input.items() } else { Ok(vec![input.clone()]) }
 }
 
-/// Whether a job that arrives as a slice ends is queued before the job whose slice ended.
+/// Returns whether a job that arrives as a slice ends is queued before the job whose slice ended.
 ///
-/// A case says so in free words: who comes before whom, who after whom, or who is first. Where it says nothing, the
-/// arrival is first, as in most books, except in cases made by a program that is known to do otherwise.
+/// `tie_break` is free text with a word such as "before", "after" or "first". If it does not decide, the arrival goes first, as in most textbooks, unless `source` mentions `mlfq.py`, which does the opposite.
 fn arrival_first(tie_break: &str, source: &str) -> bool {
     let text = tie_break.to_lowercase();
     let words: Vec<&str> = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
-    let arrives = |word: &&str| {
+    let refers_to_arrival = |word: &&str| {
         if word.starts_with("arriv") || word.starts_with("newcom") {
             Some(true)
         } else if word.starts_with("preempt") || word.starts_with("expire") {
@@ -235,9 +233,9 @@ fn arrival_first(tie_break: &str, source: &str) -> bool {
             None
         }
     };
-    for (place, word) in words.iter().enumerate() {
-        let before = words[..place].iter().rev().find_map(arrives);
-        let after = words[place + 1..].iter().find_map(arrives);
+    for (index, word) in words.iter().enumerate() {
+        let before = words[..index].iter().rev().find_map(refers_to_arrival);
+        let after = words[index + 1..].iter().find_map(refers_to_arrival);
         let first = match *word {
             "before" | "precedes" => before.or(after.map(|arrival| !arrival)),
             "after" | "behind" | "follows" => before.map(|arrival| !arrival).or(after),
@@ -252,21 +250,21 @@ fn arrival_first(tie_break: &str, source: &str) -> bool {
 }
 
 fn read_jobs(case: &JsonInput, policy: &QueuePolicy) -> Result<Vec<Job>, Problem> {
-    let given = case.list("jobs")?;
-    if given.is_empty() || given.len() > JOBS_MAX {
-        return Err(case.problem_at("jobs", format!("expected 1 to {JOBS_MAX} jobs, not {}", given.len())));
+    let inputs = case.list("jobs")?;
+    if inputs.is_empty() || inputs.len() > JOBS_MAX {
+        return Err(case.problem_at("jobs", format!("expected 1 to {JOBS_MAX} jobs, not {}", inputs.len())));
     }
-    let mut jobs = given.iter().map(|job| read_job(job, policy)).collect::<Result<Vec<_>, _>>()?;
+    let mut jobs = inputs.iter().map(|job| read_job(job, policy)).collect::<Result<Vec<_>, _>>()?;
     if policy.key() == "mlfq" {
-        timeshare::read_io(&case.object_or_empty("params")?, &given, &mut jobs)?;
+        timeshare::read_io(&case.object_or_empty("params")?, &inputs, &mut jobs)?;
     }
     if policy.key() == "wspt" {
-        read_weights(&given, &mut jobs)?;
+        read_weights(&inputs, &mut jobs)?;
     }
     let mut by_id: Vec<usize> = (0..jobs.len()).collect();
     by_id.order_by(|&a, &b| compare_ids(&jobs[a].id, &jobs[b].id).then(a.cmp(&b)));
     match by_id.windows(2).find(|pair| compare_ids(&jobs[pair[0]].id, &jobs[pair[1]].id).is_eq()) {
-        Some(pair) => Err(given[pair[1]].problem_at("id", format!("another job has the id {}", jobs[pair[1]].id))),
+        Some(pair) => Err(inputs[pair[1]].problem_at("id", format!("another job has the id {}", jobs[pair[1]].id))),
         None => Ok(jobs),
     }
 }
@@ -278,10 +276,10 @@ fn read_job(job: &JsonInput, policy: &QueuePolicy) -> Result<Job, Problem> {
     }
     job.mark_read(&["priority", "deadline", "period", "weight", "tickets"]);
     let Bursts { work: length, io: bursts } = match job.optional("bursts")? {
-        Some(given) if ["lottery", "processor_sharing"].contains(&policy.key()) => {
-            return Err(given.problem(format!("{} takes a length here, and no bursts", policy.key())));
+        Some(input) if ["lottery", "processor_sharing"].contains(&policy.key()) => {
+            return Err(input.problem(format!("{} takes a length here, and no bursts", policy.key())));
         }
-        Some(given) => read_bursts(&given)?,
+        Some(input) => read_bursts(&input)?,
         None => {
             Bursts { work: read_positive_ticks(&job.field("length", "a number of ticks above 0")?)?, io: Vec::new() }
         }
@@ -306,11 +304,11 @@ fn read_job(job: &JsonInput, policy: &QueuePolicy) -> Result<Job, Problem> {
     Ok(Job { id: id.value().clone(), arrival, length, priority, deadline, period, weight, io: None, bursts })
 }
 
-/// `[3, 2, 2]` is CPU, I/O and CPU in turn. An I/O on a device, or one that comes first, is `{"io": 2, "device": "disk"}`.
-fn read_bursts(given: &JsonInput) -> Result<Bursts, Problem> {
+/// Reads a job's bursts. `[3, 2, 2]` means CPU, I/O and CPU in turn. I/O on a named device, or as the first burst, is written `{"io": 2, "device": "disk"}`.
+fn read_bursts(input: &JsonInput) -> Result<Bursts, Problem> {
     let mut bursts = Bursts::default();
     let mut was_io = None;
-    for burst in given.items()? {
+    for burst in input.items()? {
         let is_io = burst.value().is_object() || was_io == Some(false);
         if was_io.replace(is_io) == Some(is_io) {
             return Err(burst.mismatch("a CPU burst between two of I/O"));
@@ -324,18 +322,18 @@ fn read_bursts(given: &JsonInput) -> Result<Bursts, Problem> {
             bursts.push_cpu(read_positive_ticks(&burst)?);
         }
     }
-    if bursts.work.is_zero() { Err(given.mismatch("a list with a CPU burst")) } else { Ok(bursts) }
+    if bursts.work.is_zero() { Err(input.mismatch("a list with a CPU burst")) } else { Ok(bursts) }
 }
 
-fn read_ticks(given: &JsonInput) -> Result<Duration, Problem> {
-    let ticks = given.as_number()?;
+fn read_ticks(input: &JsonInput) -> Result<Duration, Problem> {
+    let ticks = input.as_number()?;
     let max = LONGEST / Duration::SECOND.0;
-    Duration::from_secs_f64(ticks).ok_or_else(|| given.mismatch(&format!("a number of ticks from 0 to {max}")))
+    Duration::from_secs_f64(ticks).ok_or_else(|| input.mismatch(&format!("a number of ticks from 0 to {max}")))
 }
 
-fn read_positive_ticks(given: &JsonInput) -> Result<Duration, Problem> {
-    match read_ticks(given)? {
-        Duration::ZERO => Err(given.mismatch("a number of ticks from 0.000001 up")),
+fn read_positive_ticks(input: &JsonInput) -> Result<Duration, Problem> {
+    match read_ticks(input)? {
+        Duration::ZERO => Err(input.mismatch("a number of ticks from 0.000001 up")),
         ticks => Ok(ticks),
     }
 }

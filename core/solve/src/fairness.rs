@@ -15,27 +15,27 @@ use super::json_input::JsonInput;
 use switchyard_base::order::Sort as _;
 use switchyard_world::stats;
 
-/// The most users, queues or demands of one case.
+/// The maximum number of users, queues or demands in one case.
 const USERS_MAX: usize = 10_000;
 
-/// `total`, `allocations`, `weights` → `shares`, `order`: the sorter of Mesos, ties by name.
+/// Computes `shares` and `order` from `total`, `allocations` and `weights`, like the sorter of Mesos. Ties are broken by name.
 pub(super) fn mesos(case: &JsonInput) -> Result<Answer, Problem> {
     let total = case.field("total", "an object")?.fields()?;
     let total = total.iter().map(|(name, amount)| Ok((name, read_fraction(amount)?))).collect::<Result<Vec<_>, _>>()?;
     let weights = case.optional("weights")?.map_or(Ok(Vec::new()), |weights| weights.fields())?;
     let clients = case.field("allocations", "an object")?.fields()?;
-    let share = |(client, held): &(String, JsonInput)| {
-        let mut most = Fraction::default();
-        for (resource, amount) in held.fields()? {
+    let share = |(client, allocation): &(String, JsonInput)| {
+        let mut dominant_share = Fraction::default();
+        for (resource, amount) in allocation.fields()? {
             let amount = read_fraction(&amount)?;
-            let known = total.iter().find(|(name, _)| **name == resource);
-            if let Some((_, total)) = known.filter(|(_, total)| *total.numer() > 0) {
-                most = most.max(amount / total);
+            let entry = total.iter().find(|(name, _)| **name == resource);
+            if let Some((_, total)) = entry.filter(|(_, total)| *total.numer() > 0) {
+                dominant_share = dominant_share.max(amount / total);
             }
         }
         let weight = weights.iter().find(|(name, _)| name == client);
         let weight = weight.map_or(Ok(Fraction::from(1)), |(_, weight)| read_positive_fraction(weight))?;
-        Ok((most / weight, client.clone()))
+        Ok((dominant_share / weight, client.clone()))
     };
     let mut shares = clients.iter().map(share).collect::<Result<Vec<(Fraction, String)>, _>>()?;
     let by_name = shares.iter().map(|(share, name)| (name.clone(), Answer::Number(to_f64(share)))).collect();
@@ -44,12 +44,11 @@ pub(super) fn mesos(case: &JsonInput) -> Result<Answer, Problem> {
     Ok(Answer::Record(vec![("shares", Answer::Map(by_name)), ("order", Answer::List(order))]))
 }
 
-/// `capacity`, `demands`, `weights` → `allocation`: weighted max-min.
+/// Computes the weighted max-min fair `allocation` from `capacity`, `demands` and `weights`.
 ///
-/// No user gets more than it demands. Those whose demand for their weight is the smallest are met first, and what is left
-/// is shared by weight, so that all that are not met have the same for their weight.
+/// No user gets more than its demand. Users are satisfied in ascending order of demand per weight, and the remainder is shared by weight, so all unsatisfied users get the same amount per weight.
 pub(super) fn max_min(case: &JsonInput) -> Result<Answer, Problem> {
-    let mut left = read_fraction(&case.field("capacity", "a number")?)?;
+    let mut remaining = read_fraction(&case.field("capacity", "a number")?)?;
     let demands = fractions(&case.field("demands", "a list")?, read_fraction)?;
     let weights = weights(case, demands.len())?;
     let mut order: Vec<usize> = (0..demands.len()).collect();
@@ -59,49 +58,49 @@ pub(super) fn max_min(case: &JsonInput) -> Result<Answer, Problem> {
     let mut weight = weights.iter().try_fold(Fraction::default(), add)?;
     let mut allocation = vec![Fraction::default(); demands.len()];
     for user in order {
-        let share = num_traits::CheckedMul::checked_mul(&left, &(weights[user] / weight)).ok_or_else(overflow)?;
+        let share = num_traits::CheckedMul::checked_mul(&remaining, &(weights[user] / weight)).ok_or_else(overflow)?;
         allocation[user] = demands[user].min(share);
-        left = num_traits::CheckedSub::checked_sub(&left, &allocation[user]).ok_or_else(overflow)?;
+        remaining = num_traits::CheckedSub::checked_sub(&remaining, &allocation[user]).ok_or_else(overflow)?;
         weight = num_traits::CheckedSub::checked_sub(&weight, &weights[user]).ok_or_else(overflow)?;
     }
     let allocation = allocation.iter().map(|share| Answer::Number(to_f64(share))).collect();
     Ok(Answer::Record(vec![("allocation", Answer::List(allocation))]))
 }
 
-/// `x` → `index`: Jain's, (Σx)² / (n Σx²); 1 when all are 0.
+/// Computes Jain's fairness `index` of `x`: (Σx)² / (n Σx²), or 1 if all are 0.
 pub(super) fn jain(case: &JsonInput) -> Result<Answer, Problem> {
-    let given = case.list("x")?;
-    if given.is_empty() {
+    let inputs = case.list("x")?;
+    if inputs.is_empty() {
         return Err(case.problem_at("x", "expected at least one number"));
     }
-    let amounts = given.iter().map(|amount| match amount.as_number()? {
+    let amounts = inputs.iter().map(|amount| match amount.as_number()? {
         amount if amount >= 0.0 => Ok(amount),
         _ => Err(amount.mismatch("a number from 0 up")),
     });
     let amounts = amounts.collect::<Result<Vec<_>, _>>()?;
-    // The index is the same for any multiple, and small numbers square without harm.
-    let most = amounts.iter().copied().fold(0.0, f64::max);
-    let scale = if most > 0.0 { most } else { 1.0 };
+    // The index is scale-invariant, and normalising keeps the squares from overflowing.
+    let max = amounts.iter().copied().fold(0.0, f64::max);
+    let scale = if max > 0.0 { max } else { 1.0 };
     Ok(Answer::Record(vec![("index", Answer::Number(stats::jain(amounts.iter().map(|amount| amount / scale))))]))
 }
 
-/// A list, each of which is read by `read`.
-fn fractions(given: &JsonInput, read: fn(&JsonInput) -> Result<Fraction, Problem>) -> Result<Vec<Fraction>, Problem> {
-    let items = given.items()?;
+/// Reads a list, parsing each item with `read`.
+fn fractions(input: &JsonInput, read: fn(&JsonInput) -> Result<Fraction, Problem>) -> Result<Vec<Fraction>, Problem> {
+    let items = input.items()?;
     if items.len() > USERS_MAX {
-        Err(given.problem(format!("expected at most {USERS_MAX} numbers, not {}", items.len())))
+        Err(input.problem(format!("expected at most {USERS_MAX} numbers, not {}", items.len())))
     } else {
         items.iter().map(read).collect()
     }
 }
 
-/// A weight for each user; 1 each where nothing is said.
+/// Reads a weight for each user. All are 1 if the field is absent.
 fn weights(case: &JsonInput, users: usize) -> Result<Vec<Fraction>, Problem> {
-    let Some(given) = case.optional("weights")? else { return Ok(vec![Fraction::from(1); users]) };
-    let weights = fractions(&given, read_positive_fraction)?;
+    let Some(input) = case.optional("weights")? else { return Ok(vec![Fraction::from(1); users]) };
+    let weights = fractions(&input, read_positive_fraction)?;
     if weights.len() == users {
         Ok(weights)
     } else {
-        Err(given.problem(format!("expected {users} weights, not {}", weights.len())))
+        Err(input.problem(format!("expected {users} weights, not {}", weights.len())))
     }
 }

@@ -1,4 +1,4 @@
-//! Exercises about histories and stores. `switchyard-history` solves them; here its answers and errors become ours.
+//! Exercises about operation histories and replicated stores. `switchyard-history` solves them, and this module converts its answers and errors.
 
 use super::{Answer, JsonInput, Problem, Solver};
 use serde_json::Value;

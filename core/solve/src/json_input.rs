@@ -1,10 +1,13 @@
-//! The input of a case: a JSON value with its path, so that every error has one.
+//! The input of an exercise: a JSON value together with its path, so that every error can name its location.
 
 use super::unread::FieldReads;
 use super::{Problem, natural_order};
 use serde_json::{Map, Value};
 use std::sync::LazyLock;
 use switchyard_base::order::Sort as _;
+
+/// A bound just under 2⁵³, below which an `f64` represents every integer exactly.
+const EXACT_INTEGER_LIMIT: f64 = 9e15;
 
 #[derive(Clone, Debug)]
 pub(super) struct JsonInput<'a> {
@@ -14,7 +17,7 @@ pub(super) struct JsonInput<'a> {
 }
 
 impl<'a> JsonInput<'a> {
-    /// A whole document, whose place needs no words.
+    /// Wraps a whole document, whose path is empty.
     pub(super) fn document(value: &'a Value, field_reads: &'a FieldReads) -> Self {
         Self { value, path: String::new(), field_reads }
     }
@@ -27,7 +30,7 @@ impl<'a> JsonInput<'a> {
         &self.path
     }
 
-    /// Counts fields as read that similar cases read, such as a job's priority: one table of jobs serves many policies.
+    /// Marks `keys` as read so that they are not reported as unused. For example, one table of jobs serves many policies, and only some read a job's priority.
     pub(super) fn mark_read(&self, keys: &[&str]) {
         keys.iter().for_each(|key| self.field_reads.record(self.value, key));
     }
@@ -36,26 +39,26 @@ impl<'a> JsonInput<'a> {
         self.value
     }
 
-    /// The id or the name of a case, to be given back with its answer.
+    /// Returns the `id` or `name` field of a case, which its answer repeats.
     pub(super) fn label(&self) -> Option<(&'static str, Value)> {
         let case = self.value.as_object()?;
         ["id", "name"].into_iter().find_map(|key| Some((key, case.get(key)?.clone())))
     }
 
-    /// The field `key`; `expected` says what it should be, in case it is missing.
+    /// Returns the field `key`. `expected` describes it in the error if it is missing.
     pub(super) fn field(&self, key: &str, expected: &str) -> Result<Self, Problem> {
         let found = self.optional(key)?;
         found.ok_or_else(|| self.problem_at(key, format!("missing: expected {expected}")))
     }
 
-    /// The field `key`, when it is there and not null.
+    /// Returns the field `key`, or `None` if it is absent or null.
     pub(super) fn optional(&self, key: &str) -> Result<Option<Self>, Problem> {
         let found = self.object()?.get(key).filter(|value| !value.is_null());
         self.field_reads.record(self.value, key);
         Ok(found.map(|value| Self { value, path: self.path_of(key), ..*self }))
     }
 
-    /// The object `key`, or an empty one when it is left out.
+    /// Returns the field `key`, or an empty object if it is absent.
     pub(super) fn object_or_empty(&self, key: &str) -> Result<Self, Problem> {
         static EMPTY: LazyLock<Value> = LazyLock::new(|| Value::Object(Map::new()));
         Ok(self.optional(key)?.unwrap_or_else(|| Self { value: &EMPTY, path: self.path_of(key), ..*self }))
@@ -67,7 +70,7 @@ impl<'a> JsonInput<'a> {
 
     pub(super) fn items(&self) -> Result<Vec<Self>, Problem> {
         let items = self.value.as_array().ok_or_else(|| self.mismatch("a list"))?;
-        let item = |(place, value)| Self { value, path: format!("{}[{place}]", self.path), ..*self };
+        let item = |(index, value)| Self { value, path: format!("{}[{index}]", self.path), ..*self };
         Ok(items.iter().enumerate().map(item).collect())
     }
 
@@ -75,7 +78,7 @@ impl<'a> JsonInput<'a> {
         self.field(key, "a list")?.items()
     }
 
-    /// The fields of an object, in the order of their names.
+    /// Returns the fields of an object, sorted by name.
     pub(super) fn fields(&self) -> Result<Vec<(String, Self)>, Problem> {
         let field = |(key, value): (&String, &'a Value)| {
             self.field_reads.record(self.value, key);
@@ -116,22 +119,22 @@ impl<'a> JsonInput<'a> {
         self.field(key, "a number above 0")?.as_positive()
     }
 
-    /// A whole number from `min` to `max`; `3.0` is one too.
+    /// Reads an integer in `min..=max`. `3.0` also counts as an integer.
     pub(super) fn as_integer(&self, min: i64, max: i64) -> Result<i64, Problem> {
         let number = self.value.as_i64().or_else(|| {
             let number = self.value.as_f64()?;
-            (number == number.trunc() && number.abs() < 9e15).then_some(number as i64)
+            (number == number.trunc() && number.abs() < EXACT_INTEGER_LIMIT).then_some(number as i64)
         });
         number
             .filter(|number| (min..=max).contains(number))
             .ok_or_else(|| self.mismatch(&format!("a whole number from {min} to {max}")))
     }
 
-    /// A whole number of 64 bits, which may be written as a text: JSON's numbers are not exact above 2⁵³.
+    /// Reads a `u64`, which may be written as a string because JSON numbers are not exact above 2⁵³.
     pub(super) fn as_u64(&self) -> Result<u64, Problem> {
-        let digits = |text: &&str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-        let written = self.value.as_str().filter(digits).and_then(|text| text.parse().ok());
-        let number = self.value.as_u64().or(written);
+        let is_digits = |text: &&str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
+        let from_text = self.value.as_str().filter(is_digits).and_then(|text| text.parse().ok());
+        let number = self.value.as_u64().or(from_text);
         number.ok_or_else(|| self.mismatch(&format!("a whole number from 0 to {}, as a text or a number", u64::MAX)))
     }
 
@@ -139,7 +142,7 @@ impl<'a> JsonInput<'a> {
         self.field(key, &format!("a whole number from {min} to {max}"))?.as_integer(min, max)
     }
 
-    /// This is something else than what was expected.
+    /// Returns an error that contrasts `expected` with the actual value.
     pub(super) fn mismatch(&self, expected: &str) -> Problem {
         let found = match self.value {
             Value::Array(_) => "a list".to_owned(),
@@ -163,11 +166,11 @@ impl<'a> JsonInput<'a> {
     }
 }
 
-/// A text in quotes, cut when it is long.
+/// Returns `text` in quotes, truncated if it is long.
 pub(super) fn quote_truncated(text: &str) -> String {
-    let mut shown: String = text.chars().take(40).collect();
-    if shown.len() < text.len() {
-        shown.push('…');
+    let mut truncated: String = text.chars().take(40).collect();
+    if truncated.len() < text.len() {
+        truncated.push('…');
     }
-    format!("{shown:?}")
+    format!("{truncated:?}")
 }

@@ -1,7 +1,6 @@
-//! Exercises on the kube-scheduler and the horizontal autoscaler: cases as Kubernetes' own unit tests state them.
+//! Exercises on the kube-scheduler and the horizontal autoscaler, in the form of Kubernetes' own unit tests.
 //!
-//! A case names one plugin and is answered by that plugin alone, as the scheduler runs it: for each node its score from
-//! 0 to 100, or `fits`, `Unschedulable` or `UnschedulableAndUnresolvable`. What upstream skips scores 0 everywhere.
+//! A case names one plugin, and only that plugin determines the answer: for each node, a score from 0 to 100, or `fits`, `Unschedulable` or `UnschedulableAndUnresolvable`. If Kubernetes would skip the plugin, every node scores 0.
 
 mod hpa;
 mod pods;
@@ -19,30 +18,29 @@ use switchyard_algorithms::kube::{
     Filter, Invalid, Node, NodeAffinity, NodeId, NodeTerm, Plugin, PodTemplate, Profile, Scheduler, Status, TemplateId,
 };
 
-/// `preferred`, `added_affinity`, `nodes` → the score of each node.
+/// Computes each node's score or filter status from `preferred`, `added_affinity` and `nodes`.
 pub(super) fn node_affinity(case: &JsonInput) -> Result<Answer, Problem> {
     let plugin = case.field("plugin", "a text")?;
     let preferred = read::preferred_nodes(&case.field("preferred", "a list")?)?;
     let added = case.field("added_affinity", "a list")?;
     let profile = Profile { added_affinity: read::preferred_nodes(&added)?, ..Profile::default() };
-    let mut bench = SchedulerHarness::new(case, profile)?;
+    let mut harness = SchedulerHarness::new(case, profile)?;
     for (name, labels) in case.field("nodes", "an object of nodes with their labels")?.fields()? {
-        bench.add_node(&labels, Node { name, labels: read::labels(&labels)?, ..Node::default() })?;
+        harness.add_node(&labels, Node { name, labels: read::labels(&labels)?, ..Node::default() })?;
     }
     let required = case.optional("required")?.map(|terms| read::node_terms(&terms)).transpose()?;
     let node_selector = case.optional("node_selector")?.map(|labels| read::labels(&labels)).transpose()?;
     let node_affinity = NodeAffinity { required, preferred };
     let node_selector = node_selector.unwrap_or_default();
-    let pod = bench.add_template(PodTemplate { node_affinity, node_selector, ..PodTemplate::default() })?;
+    let pod = harness.add_template(PodTemplate { node_affinity, node_selector, ..PodTemplate::default() })?;
     match plugin.as_text()? {
-        "NodeAffinity score" => Ok(bench.scores(pod, Plugin::NodeAffinity, &bench.all_nodes())),
-        "NodeAffinity filter" => Ok(bench.statuses(pod, Filter::NodeAffinity)),
+        "NodeAffinity score" => Ok(harness.scores(pod, Plugin::NodeAffinity, &harness.all_nodes())),
+        "NodeAffinity filter" => Ok(harness.statuses(pod, Filter::NodeAffinity)),
         _ => Err(plugin.mismatch(r#""NodeAffinity score" or "NodeAffinity filter""#)),
     }
 }
 
-/// `tolerations` and `nodes` with their taints → the score of each node; or `taints` → whether a node with them takes
-/// the pod.
+/// Evaluates a pod's `tolerations`. The score plugin scores each of `nodes` by its taints. The filter plugin checks whether a node with `taints` accepts the pod.
 pub(super) fn taints(case: &JsonInput) -> Result<Answer, Problem> {
     let plugin = case.field("plugin", "a text")?;
     let is_score = match plugin.as_text()? {
@@ -51,24 +49,24 @@ pub(super) fn taints(case: &JsonInput) -> Result<Answer, Problem> {
         _ => return Err(plugin.mismatch(r#""TaintToleration score" or "TaintToleration filter""#)),
     };
     let tolerations = read::tolerations(&case.field("tolerations", "a list")?)?;
-    let mut bench = SchedulerHarness::new(case, Profile::default())?;
-    let pod = bench.add_template(PodTemplate { tolerations, ..PodTemplate::default() })?;
+    let mut harness = SchedulerHarness::new(case, Profile::default())?;
+    let pod = harness.add_template(PodTemplate { tolerations, ..PodTemplate::default() })?;
     if is_score {
         for (name, taints) in case.field("nodes", "an object of nodes with their taints")?.fields()? {
-            bench.add_node(&taints, Node { name, taints: read::taints(&taints)?, ..Node::default() })?;
+            harness.add_node(&taints, Node { name, taints: read::taints(&taints)?, ..Node::default() })?;
         }
-        return Ok(bench.scores(pod, Plugin::TaintToleration, &bench.all_nodes()));
+        return Ok(harness.scores(pod, Plugin::TaintToleration, &harness.all_nodes()));
     }
     let taints = case.field("taints", "a list")?;
-    let node = bench.add_node(&taints, Node { taints: read::taints(&taints)?, ..Node::default() })?;
-    Ok(expect_record(Answer::Text(bench.status(pod, node, Filter::TaintToleration).name().into())))
+    let node = harness.add_node(&taints, Node { taints: read::taints(&taints)?, ..Node::default() })?;
+    Ok(expect_record(Answer::Text(harness.status(pod, node, Filter::TaintToleration).name().into())))
 }
 
 fn expect_record(answer: Answer) -> Answer {
     Answer::Record(vec![("expect", answer)])
 }
 
-/// A scheduler on which one plugin is asked.
+/// A scheduler set up to query a single plugin.
 struct SchedulerHarness<'a> {
     case: &'a JsonInput<'a>,
     scheduler: Scheduler,
@@ -80,21 +78,21 @@ impl<'a> SchedulerHarness<'a> {
         Ok(Self { case, scheduler })
     }
 
-    fn add_node(&mut self, given: &JsonInput, node: Node) -> Result<NodeId, Problem> {
-        self.scheduler.add_node(node).map_err(|invalid| to_problem(given, &invalid))
+    fn add_node(&mut self, input: &JsonInput, node: Node) -> Result<NodeId, Problem> {
+        self.scheduler.add_node(node).map_err(|invalid| to_problem(input, &invalid))
     }
 
     fn add_template(&mut self, pod: PodTemplate) -> Result<TemplateId, Problem> {
         self.scheduler.template(pod).map_err(|invalid| to_problem(self.case, &invalid))
     }
 
-    /// Binds a pod to the node that `given.node` names.
-    fn bind(&mut self, given: &JsonInput, pod: PodTemplate) -> Result<(), Problem> {
-        let name = given.field("node", "the name of a node")?;
+    /// Binds `pod` to the node named by the `node` field of `input`.
+    fn bind(&mut self, input: &JsonInput, pod: PodTemplate) -> Result<(), Problem> {
+        let name = input.field("node", "the name of a node")?;
         let node = self.scheduler.cluster().node_named(name.as_text()?);
         let node = node.ok_or_else(|| name.mismatch("the name of a node"))?;
-        let template = self.scheduler.template(pod).map_err(|invalid| to_problem(given, &invalid))?;
-        self.scheduler.bind(template, node, 0).map_err(|invalid| to_problem(given, &invalid))?;
+        let template = self.scheduler.template(pod).map_err(|invalid| to_problem(input, &invalid))?;
+        self.scheduler.bind(template, node, 0).map_err(|invalid| to_problem(input, &invalid))?;
         Ok(())
     }
 
@@ -104,16 +102,16 @@ impl<'a> SchedulerHarness<'a> {
 
     fn scores(&self, pod: TemplateId, plugin: Plugin, nodes: &[NodeId]) -> Answer {
         let scores = self.scheduler.scores(pod, plugin, nodes);
-        let score = |place: usize| scores.as_ref().map_or(0, |scores| scores[place].normalized);
-        self.by_name(nodes, (0..nodes.len()).map(|place| Answer::Number(score(place) as f64)))
+        let score = |index: usize| scores.as_ref().map_or(0, |scores| scores[index].normalized);
+        self.by_name(nodes, (0..nodes.len()).map(|index| Answer::Number(score(index) as f64)))
     }
 
     fn statuses(&self, pod: TemplateId, filter: Filter) -> Answer {
-        let all = self.all_nodes();
-        self.by_name(&all, all.iter().map(|node| Answer::Text(self.status(pod, *node, filter).name().into())))
+        let nodes = self.all_nodes();
+        self.by_name(&nodes, nodes.iter().map(|node| Answer::Text(self.status(pod, *node, filter).name().into())))
     }
 
-    /// What one filter says.
+    /// Returns the verdict of one filter for `pod` on `node`.
     fn status(&self, pod: TemplateId, node: NodeId, filter: Filter) -> Status {
         let rejections = self.scheduler.rejections(pod, node);
         let by_filter = rejections.iter().filter(|rejection| rejection.filter == filter);
@@ -127,17 +125,17 @@ impl<'a> SchedulerHarness<'a> {
     }
 }
 
-/// What the engine finds wrong, at its place in the case.
-fn to_problem(given: &JsonInput, invalid: &Invalid) -> Problem {
-    given.problem_at(&invalid.path, &*invalid.message)
+/// Converts the scheduler's validation error to a `Problem` whose path is below `input`.
+fn to_problem(input: &JsonInput, invalid: &Invalid) -> Problem {
+    input.problem_at(&invalid.path, &*invalid.message)
 }
 
-/// A term that any node but these meets.
+/// Returns a term that matches every node except those in `names`.
 fn all_but(names: Vec<String>) -> Result<NodeTerm, Invalid> {
-    let other = switchyard_algorithms::kube::Requirement::new(
+    let requirement = switchyard_algorithms::kube::Requirement::new(
         "metadata.name",
         switchyard_algorithms::kube::Operator::NotIn,
         names,
     )?;
-    Ok(NodeTerm { fields: [other].into_iter().collect(), ..NodeTerm::default() })
+    Ok(NodeTerm { fields: [requirement].into_iter().collect(), ..NodeTerm::default() })
 }

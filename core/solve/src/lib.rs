@@ -1,14 +1,8 @@
-//! Textbook exercises: cases in, answers out, both JSON.
+//! Solves textbook exercises. Both the cases and the answers are JSON.
 //!
-//! A document is `{"kind": K, "cases": [...]}`; there may be several, one after the other. Each is answered by one
-//! line: an array with an answer for every case, in their order. A case that cannot be solved is answered in its
-//! place by `{"error": {"path", "message"}}`, and the others are solved all the same. An answer lists under
-//! `notes` the parameters that had no effect on it. Nothing is computed here that
-//! the simulation computes too: scheduling cases run the world, balancing cases drive the very leaf that a scenario
-//! names. There is no file and no terminal here; that is the command line's.
+//! A document is `{"kind": K, "cases": [...]}`, and the input may hold several in a row. Each produces one line: an array with an answer for every case, in order. A case that cannot be solved gets `{"error": {"path", "message"}}` and does not affect the others. An answer's `notes` list the parameters that had no effect on it. This crate does not duplicate the simulator: scheduling cases run a simulation, and balancing cases use the same policy implementations as scenarios. File and terminal I/O is left to the command line.
 //!
-//! It must not know sessions or importers.
-//! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
+//! This crate must not depend on sessions or importers. Use it through the `switchyard` crate, which has an overview of all crates. Its own API has no compatibility guarantee.
 
 mod answer;
 mod balance;
@@ -38,24 +32,24 @@ use serde_json::Value;
 use switchyard_scenario::Note;
 use unread::{FieldReads, UnusedFields};
 
-/// The most notes that are told beside the answers.
+/// The maximum number of notes that `solve_with_notes` returns.
 const NOTES_MAX: usize = 50;
 
 /// The answers to some documents.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answers {
-    /// One JSON array a line, one line a document.
+    /// The output: one line per document, each a JSON array.
     pub text: String,
-    /// False when at least one case was answered with an error.
+    /// Whether every case was solved without an error.
     pub all_solved: bool,
 }
 
-/// Why something cannot be solved.
+/// The reason why a case or document cannot be solved.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Problem {
-    /// Where: `cases[2].jobs[0].length`, or a line and a column.
+    /// The location: a path such as `cases[2].jobs[0].length`, or a line and a column.
     path: String,
-    /// What is wrong there, and what was expected.
+    /// A description of the mistake and of the expected input.
     message: String,
 }
 
@@ -65,7 +59,7 @@ impl Problem {
     }
 }
 
-/// Solves one case of a kind.
+/// A function that solves one case of an exercise kind.
 type Solver = fn(&JsonInput) -> Result<Answer, Problem>;
 
 /// Every kind of exercise.
@@ -165,13 +159,12 @@ const OPTIONAL_KINDS: &[(&str, Solver)] = history::KINDS;
 #[cfg(not(feature = "history"))]
 const OPTIONAL_KINDS: &[(&str, Solver)] = &[];
 
-/// The kinds of exercise that every build solves. The feature `history` adds those about histories and stores.
+/// Returns the kinds of exercise that every build solves. The feature `history` supports further kinds about histories and stores.
 pub fn kinds() -> impl Iterator<Item = &'static str> {
     KINDS.iter().map(|(kind, _)| *kind)
 }
 
-/// Solves every document in `text`. What is not JSON is answered by one error and ends it: the parser cannot tell where the
-/// next document would begin.
+/// Solves every document in `text`. Invalid JSON produces one error and ends processing, because the parser cannot find the start of the next document.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_solve as solve; }
@@ -192,7 +185,7 @@ pub fn solve(text: &str) -> Answers {
     solve_with_notes(text).0
 }
 
-/// The same with the first notes of all cases, among them those on a case's own extra fields, which its answer does not list.
+/// Solves `text` like [`solve`], and also returns the first notes of all cases. They include notes on a case's unused top-level fields, which its answer omits.
 #[doc(hidden)]
 pub fn solve_with_notes(text: &str) -> (Answers, Vec<Note>) {
     let mut notes = Vec::new();
@@ -206,8 +199,8 @@ pub fn solve_with_notes(text: &str) -> (Answers, Vec<Note>) {
         }
     }
     if documents == 0 {
-        let nothing = Problem::new("", r#"there is nothing here: expected {"kind": ..., "cases": [...]}"#);
-        answers.add(&[answer::problem(&nothing)], false);
+        let empty_input = Problem::new("", r#"there is nothing here: expected {"kind": ..., "cases": [...]}"#);
+        answers.add(&[answer::problem(&empty_input)], false);
     }
     (answers, notes)
 }
@@ -218,7 +211,7 @@ impl Answers {
         let document = JsonInput::document(document, &reads);
         match solver(&document).and_then(|solver| Ok((solver, document.list("cases")?))) {
             Ok((solver, cases)) => {
-                let mut shown = Vec::new();
+                let mut answers = Vec::new();
                 let mut all_solved = true;
                 for case in &cases {
                     let solved = solve_case(solver, case);
@@ -226,13 +219,13 @@ impl Answers {
                     let unread = solved.as_ref().map(|answer| UnusedFields::of(case, answer)).unwrap_or_default();
                     let mut answer = answer::labelled(case.label(), solved);
                     answer.add_notes(&unread.nested);
-                    shown.push(answer);
+                    answers.push(answer);
                     notes.extend(unread.top_level.into_iter().chain(unread.nested).take(NOTES_MAX - notes.len()));
                 }
-                self.add(&shown, all_solved);
+                self.add(&answers, all_solved);
             }
             Err(problem) => {
-                // An error of the whole document stands in the place of each of its cases.
+                // A document-level error is repeated for each case.
                 let cases = document.list("cases").map_or(1, |cases| cases.len().max(1));
                 self.add(&vec![answer::problem(&problem); cases], false);
             }
@@ -257,21 +250,21 @@ fn solve_case(solver: Solver, case: &JsonInput) -> Result<Answer, Problem> {
 
 fn solver(document: &JsonInput) -> Result<Solver, Problem> {
     let kind = document.text("kind")?;
-    let found = KINDS.iter().chain(OPTIONAL_KINDS).find(|(known, _)| *known == kind);
+    let found = KINDS.iter().chain(OPTIONAL_KINDS).find(|(name, _)| *name == kind);
     found.map(|(_, solver)| *solver).ok_or_else(|| {
-        let known: Vec<_> = kinds().chain(OPTIONAL_KINDS.iter().map(|(kind, _)| *kind)).collect();
+        let names: Vec<_> = kinds().chain(OPTIONAL_KINDS.iter().map(|(kind, _)| *kind)).collect();
         document.problem_at(
             "kind",
-            format!("there is no kind {}: expected one of {}", json_input::quote_truncated(kind), known.join(", ")),
+            format!("there is no kind {}: expected one of {}", json_input::quote_truncated(kind), names.join(", ")),
         )
     })
 }
 
-/// serde_json ends its message with the place; here the place stands apart.
+/// Converts a JSON syntax error, moving the position from the end of the message into `path`.
 fn not_json(error: &serde_json::Error) -> Problem {
     let message = error.to_string();
-    let what = message.rsplit_once(" at line ").map_or(&*message, |(what, _)| what);
-    Problem::new(format!("line {}, column {}", error.line(), error.column()), format!("this is not JSON: {what}"))
+    let reason = message.rsplit_once(" at line ").map_or(&*message, |(reason, _)| reason);
+    Problem::new(format!("line {}, column {}", error.line(), error.column()), format!("this is not JSON: {reason}"))
 }
 
 #[cfg(all(test, target_arch = "wasm32"))]
@@ -285,7 +278,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_document_has_its_line_and_every_case_its_place() {
+    fn output_has_a_line_per_document_and_an_entry_per_case() {
         let answers = solve(
             r#"{"kind": "balance/smooth_weighted_round_robin", "cases": [{"id": "w1", "weights": [1, 1, 1]}, {}]}
                {"kind": "balance/smooth_weighted_round_robin", "cases": []}
@@ -301,7 +294,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_document_is_an_error_with_its_place() {
+    fn invalid_document_is_reported_with_its_location() {
         for (text, line) in [
             (
                 "",
@@ -321,7 +314,7 @@ mod tests {
     }
 
     #[test]
-    fn an_answer_beyond_all_numbers_is_an_error() {
+    fn non_finite_answer_is_an_error() {
         let case = r#"{"a": [0, 0], "b": [0, 180], "R_km": 1e308}"#;
         let answers = solve(&format!(r#"{{"kind": "balance/geo", "cases": [{case}]}}"#));
         assert!(answers.text.contains("so large or so small"), "{}", answers.text);
@@ -329,7 +322,7 @@ mod tests {
     }
 
     #[test]
-    fn garbage_is_survived() {
+    fn garbage_input_gives_a_short_error() {
         let deep = "[".repeat(100_000);
         let long = "x".repeat(1_000_000);
         for text in [&*deep, &*long, "\u{0}\u{1}", "{\"kind\": 1e999}", "\"\\ud800\""] {

@@ -1,7 +1,6 @@
 //! Makespan of jobs on identical machines.
 //!
-//! List scheduling and longest-processing-time-first are Graham's (1966, 1969), and both are the greedy balancer given
-//! the jobs one by one. The optimum is searched by packing.
+//! List scheduling and longest-processing-time-first (LPT) follow Graham (1966, 1969). Both feed the jobs one by one to the greedy balancer. The optimum is found by a bin packing search.
 
 use super::Problem;
 use super::answer::{Answer, numbers};
@@ -14,14 +13,14 @@ use switchyard_base::order::Sort as _;
 const MACHINES_MAX: i64 = 1_000;
 const JOBS_MAX: usize = 1_000;
 
-/// `machines`, `lengths` → `lpt_makespan`, `list_scheduling_in_given_order`, `optimal`.
+/// Computes `lpt_makespan`, `list_scheduling_in_given_order` and `optimal` from `machines` and `lengths`.
 pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let machines = case.integer("machines", 1, MACHINES_MAX)? as usize;
-    let given = case.list("lengths")?;
-    if given.is_empty() || given.len() > JOBS_MAX {
-        return Err(case.problem_at("lengths", format!("expected 1 to {JOBS_MAX} lengths, not {}", given.len())));
+    let inputs = case.list("lengths")?;
+    if inputs.is_empty() || inputs.len() > JOBS_MAX {
+        return Err(case.problem_at("lengths", format!("expected 1 to {JOBS_MAX} lengths, not {}", inputs.len())));
     }
-    let lengths = given.iter().map(length).collect::<Result<Vec<_>, _>>()?;
+    let lengths = inputs.iter().map(length).collect::<Result<Vec<_>, _>>()?;
     let mut longest_first = lengths.clone();
     longest_first.order_by(|a, b| b.cmp(a));
     let lpt = greedy(machines, &longest_first);
@@ -37,20 +36,20 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     ]))
 }
 
-/// In microseconds, a tick being a second.
-fn length(given: &JsonInput) -> Result<u64, Problem> {
+/// Reads a length in ticks and returns it in microseconds, with one second per tick.
+fn length(input: &JsonInput) -> Result<u64, Problem> {
     let max = LONGEST / JOBS_MAX as u64;
-    let length = Duration::from_secs_f64(given.as_number()?).filter(|length| (1..=max).contains(&length.0));
+    let length = Duration::from_secs_f64(input.as_number()?).filter(|length| (1..=max).contains(&length.0));
     length
         .map(|length| length.0)
-        .ok_or_else(|| given.mismatch(&format!("a length above 0 and at most {}", Duration(max))))
+        .ok_or_else(|| input.mismatch(&format!("a length above 0 and at most {}", Duration(max))))
 }
 
 fn greedy(machines: usize, lengths: &[u64]) -> u64 {
-    let mut bench = BalancerHarness::new("greedy");
+    let mut harness = BalancerHarness::new("greedy");
     let mut nodes = BalancerHarness::idle_nodes(&vec![1; machines]);
     for &length in lengths {
-        let chosen = bench.pick_for_work(Duration(length), &nodes);
+        let chosen = harness.pick_for_work(Duration(length), &nodes);
         nodes[chosen.index()].backlog += Duration(length);
     }
     nodes.iter().map(|node| node.backlog.0).max().unwrap_or(0)
@@ -65,7 +64,7 @@ mod tests {
     }
 
     #[test]
-    fn the_longest_first_rule_is_off_by_as_much_as_graham_says() {
+    fn lpt_reaches_grahams_worst_case_bound() {
         for (case, expected) in [
             (
                 r#"{"machines": 3, "lengths": [5, 5, 4, 4, 3, 3, 3]}"#,
@@ -83,10 +82,10 @@ mod tests {
     }
 
     #[test]
-    fn an_optimum_hidden_among_primes_is_found() {
+    fn optimum_is_found_for_prime_lengths() {
         let primes = "9973, 9967, 9949, 9941, 9931, 9929, 9923, 9907, 9901, 9887, 9883, 9871, 9859, 9857, 9851, 9839,
             9833, 9829, 9817, 9811, 9803, 9791, 9787, 9781, 9769, 9767, 9749, 9743, 9739, 9733";
-        let seen = answer(&format!(r#"{{"machines": 9, "lengths": [{primes}]}}"#));
-        assert!(seen.contains("\"optimal\":39098"), "{seen}");
+        let output = answer(&format!(r#"{{"machines": 9, "lengths": [{primes}]}}"#));
+        assert!(output.contains("\"optimal\":39098"), "{output}");
     }
 }

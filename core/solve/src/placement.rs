@@ -1,7 +1,6 @@
 //! Placement and optimisation: packing, assignment, shop schedules, linear programs, graphs of tasks and of services.
 //!
-//! Whatever has an optimum is searched to its end. Where that takes too long, a job shop and a packing answer with the
-//! best they found and `proved: false`; the other kinds, whose answers have no such field, are errors then.
+//! Searches run until the optimum is proved. If that takes too long, job shops and one-dimensional bin packing return the best solution found, with `proved: false`. The other kinds have no such field and return an error.
 
 mod agents;
 mod amount;
@@ -22,13 +21,13 @@ use super::Problem;
 use super::answer::Answer;
 use super::json_input::JsonInput;
 
-/// The most items, jobs, tasks or services of a case.
+/// The maximum number of items, jobs, tasks or services in a case.
 const ITEMS_MAX: usize = 1_000;
 
-/// The most resources, agents, machines or nodes of a case.
+/// The maximum number of resources, agents, machines or nodes in a case.
 const DIMENSION_MAX: usize = 1_000;
 
-/// The list `key`, not longer than `max`.
+/// Reads the list `key`, with at most `max` items.
 fn list<'a>(case: &JsonInput<'a>, key: &str, max: usize) -> Result<Vec<JsonInput<'a>>, Problem> {
     let list = case.list(key)?;
     if list.len() <= max {
@@ -38,32 +37,32 @@ fn list<'a>(case: &JsonInput<'a>, key: &str, max: usize) -> Result<Vec<JsonInput
     }
 }
 
-/// The list `key` of numbers, not longer than `max`.
+/// Reads the list `key`, with at most `max` numbers.
 fn numbers<'a>(case: &JsonInput<'a>, key: &str, max: usize) -> Result<Vec<JsonInput<'a>>, Problem> {
     let numbers = list(case, key, max)?;
     numbers.iter().try_for_each(|number| number.as_number().map(drop))?;
     Ok(numbers)
 }
 
-/// A list of numbers.
-fn read_row<'a>(given: &JsonInput<'a>) -> Result<Vec<JsonInput<'a>>, Problem> {
-    let numbers = given.items()?;
+/// Reads a list of numbers.
+fn read_row<'a>(input: &JsonInput<'a>) -> Result<Vec<JsonInput<'a>>, Problem> {
+    let numbers = input.items()?;
     numbers.iter().try_for_each(|number| number.as_number().map(drop))?;
     Ok(numbers)
 }
 
-/// The rows of the list `key`, which are lists of so many.
+/// Reads the field `key` as a matrix of `rows` by `columns` numbers.
 fn rows<'a>(case: &JsonInput<'a>, key: &str, rows: usize, columns: usize) -> Result<Vec<Vec<JsonInput<'a>>>, Problem> {
     let found = case.list(key)?;
     if found.len() != rows {
         return Err(case.problem_at(key, format!("expected {rows} lists, not {}", found.len())));
     }
-    let row = |given: &JsonInput<'a>| {
-        let row = read_row(given)?;
+    let row = |input: &JsonInput<'a>| {
+        let row = read_row(input)?;
         if row.len() == columns {
             Ok(row)
         } else {
-            Err(given.problem(format!("expected {columns} numbers, not {}", row.len())))
+            Err(input.problem(format!("expected {columns} numbers, not {}", row.len())))
         }
     };
     found.iter().map(row).collect()
@@ -73,12 +72,12 @@ fn integer(number: usize) -> Answer {
     Answer::Number(number as f64)
 }
 
-/// Places in a list, as numbers.
-fn indices(places: &[usize]) -> Answer {
-    Answer::List(places.iter().map(|&place| integer(place)).collect())
+/// Converts indices to a list answer.
+fn indices(indices: &[usize]) -> Answer {
+    Answer::List(indices.iter().map(|&index| integer(index)).collect())
 }
 
-/// The search for the optimum of this case gave up.
+/// Returns the error for a search that exhausted its budget.
 fn gave_up(case: &JsonInput) -> Problem {
     case.problem("the optimum of this case takes too long to find")
 }

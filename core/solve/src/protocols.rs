@@ -1,6 +1,6 @@
-//! Exercises about the protocols beside Raft: one server is put in a state and gets events, or several follow a script.
+//! Exercises on replication protocols other than Raft. A test vector puts one server in a `given` state and feeds it events; a script drives several servers.
 //!
-//! Cases number their servers freely; replicas are numbered by rank. Commands are texts.
+//! Cases may number their servers freely. A server's `ReplicaId` is the rank of its number. Commands are strings.
 
 pub(super) mod multi_paxos;
 pub(super) mod paxos;
@@ -20,9 +20,9 @@ use switchyard_consensus::{
 
 /// The largest round, epoch, view, index or time of a case.
 const NUMBER_MAX: i64 = 1_000_000_000;
-/// The most events or steps of a case.
+/// The maximum number of events or steps in a case.
 const EVENTS_MAX: usize = 1_000;
-/// How cases write an entry without a command.
+/// The text that cases use for a log entry without a command.
 const NOOP: &str = "no-op";
 
 type ReadResult<T> = Result<T, Problem>;
@@ -40,7 +40,7 @@ impl JsonInput<'_> {
         self.count(key).map(Index)
     }
 
-    /// The field `key` as `read` takes it, or `default` where it is missing.
+    /// Parses the field `key` with `read`, or returns `default` if it is missing.
     fn field_or<T>(&self, key: &str, default: T, read: impl FnOnce(&Self) -> ReadResult<T>) -> ReadResult<T> {
         self.optional(key)?.map_or(Ok(default), |value| read(&value))
     }
@@ -49,12 +49,12 @@ impl JsonInput<'_> {
         self.field_or(key, default, Self::as_count)
     }
 
-    /// What the word under `key` stands for; the first where it is missing.
-    fn choice<T: Copy>(&self, key: &str, words: &[(&str, T)]) -> ReadResult<T> {
-        self.field_or(key, words[0].1, |given| {
-            let found = words.iter().find(|(word, _)| given.value() == word);
-            let known: Vec<_> = words.iter().map(|(word, _)| *word).collect();
-            found.map(|(_, value)| *value).ok_or_else(|| given.mismatch(&format!("one of {}", known.join(", "))))
+    /// Returns the value that `options` pairs with the string in the field `key`, or the first value if the field is missing.
+    fn choice<T: Copy>(&self, key: &str, options: &[(&str, T)]) -> ReadResult<T> {
+        self.field_or(key, options[0].1, |input| {
+            let found = options.iter().find(|(name, _)| input.value() == name);
+            let names: Vec<_> = options.iter().map(|(name, _)| *name).collect();
+            found.map(|(_, value)| *value).ok_or_else(|| input.mismatch(&format!("one of {}", names.join(", "))))
         })
     }
 
@@ -67,7 +67,7 @@ impl JsonInput<'_> {
         events.ok_or_else(|| self.problem_at(key, format!("expected at most {EVENTS_MAX}")))
     }
 
-    /// The list of commands under `key`; empty where it is missing.
+    /// Reads the field `key` as a list of commands, which is empty by default.
     fn commands(&self, key: &str) -> ReadResult<Entries<String>> {
         self.field_or(key, Vec::new(), Self::items)?.iter().map(|command| command.as_text().map(entry)).collect()
     }
@@ -77,18 +77,18 @@ impl JsonInput<'_> {
     }
 }
 
-/// The numbers of a case's servers, by their replicas.
+/// The server numbers used in a case, indexed by `ReplicaId`.
 struct ServerNumbers(Vec<u64>);
 
 impl ServerNumbers {
-    fn of(numbers: &[JsonInput], place: &JsonInput) -> ReadResult<Self> {
+    /*>>from_inputs*/ fn of(numbers: &[JsonInput], parent: &JsonInput) -> ReadResult<Self> {
         let mut numbers = numbers.iter().map(JsonInput::as_count).collect::<ReadResult<Vec<_>>>()?;
         numbers.order_by(Ord::cmp);
         numbers.dedup();
         if (1..REPLICAS_MAX).contains(&numbers.len()) {
             Ok(Self(numbers))
         } else {
-            Err(place.problem(format!("expected 1 to {} servers", REPLICAS_MAX - 1)))
+            Err(parent.problem(format!("expected 1 to {} servers", REPLICAS_MAX - 1)))
         }
     }
 
@@ -101,19 +101,19 @@ impl ServerNumbers {
     }
 
     fn find(&self, number: u64) -> Option<ReplicaId> {
-        self.0.iter().position(|known| *known == number).map(|place| ReplicaId(place as u8))
+        self.0.iter().position(|candidate| *candidate == number).map(|index| ReplicaId(index as u8))
     }
 
     fn read_id(&self, number: &JsonInput) -> ReadResult<ReplicaId> {
         self.find(number.as_count()?).ok_or_else(|| number.mismatch("one of the servers"))
     }
 
-    fn read_id_field(&self, given: &JsonInput, key: &str) -> ReadResult<ReplicaId> {
-        self.read_id(&given.field(key, "a server")?)
+    fn read_id_field(&self, input: &JsonInput, key: &str) -> ReadResult<ReplicaId> {
+        self.read_id(&input.field(key, "a server")?)
     }
 
-    fn read_replica_set(&self, given: &JsonInput, key: &str) -> ReadResult<ReplicaSet> {
-        given.field_or(key, Vec::new(), JsonInput::items)?.iter().map(|number| self.read_id(number)).collect()
+    fn read_replica_set(&self, input: &JsonInput, key: &str) -> ReadResult<ReplicaSet> {
+        input.field_or(key, Vec::new(), JsonInput::items)?.iter().map(|number| self.read_id(number)).collect()
     }
 
     fn number(&self, id: ReplicaId) -> u64 {
@@ -125,15 +125,15 @@ impl ServerNumbers {
         Ok(Ballot::new(round.as_integer(1, NUMBER_MAX)? as u64, self.read_id(&server)?))
     }
 
-    fn ballot(&self, given: &JsonInput, key: &str) -> ReadResult<Ballot> {
-        self.as_ballot(&given.field(key, "a ballot")?)
+    fn ballot(&self, input: &JsonInput, key: &str) -> ReadResult<Ballot> {
+        self.as_ballot(&input.field(key, "a ballot")?)
     }
 
     fn ballot_json(&self, ballot: Ballot) -> Value {
         json!((ballot != Ballot::NONE).then(|| [ballot.round(), self.number(ballot.owner())]))
     }
 
-    /// A message with its receiver.
+    /// Adds the field `to` to `message`.
     fn with_receiver(&self, to: ReplicaId, mut message: Value) -> Value {
         message["to"] = self.number(to).into();
         message
@@ -201,14 +201,14 @@ impl<P: Protocol<Command = String>> Server<P> {
         })
     }
 
-    /// The messages of the last step. Cases have a message for each entry, where a replica may send several in one.
-    fn sent_json(&self, servers: &ServerNumbers, show: impl Fn(&P::Message) -> Vec<Value>) -> Vec<Value> {
+    /// Returns the last step's messages as JSON. Cases use one message per entry, whereas a replica may batch several.
+    fn sent_json(&self, servers: &ServerNumbers, to_json: impl Fn(&P::Message) -> Vec<Value>) -> Vec<Value> {
         self.sent_messages()
-            .flat_map(|(to, message)| show(message).into_iter().map(move |one| servers.with_receiver(to, one)))
+            .flat_map(|(to, message)| to_json(message).into_iter().map(move |json| servers.with_receiver(to, json)))
             .collect()
     }
 
-    /// The entries that the last step applied.
+    /// Returns the entries that the last step applied, with their indices.
     fn applied_entries(&self) -> impl Iterator<Item = (u64, &Entry<String>)> {
         let runs = self.effects.iter().filter_map(|effect| match effect {
             Effect::Apply { first, entries } => Some((first.0..).zip(entries.iter())),
@@ -243,8 +243,8 @@ fn journal(entries: Entries<String>) -> Journal<String, ()> {
     journal
 }
 
-fn word_of<T: PartialEq>(words: &[(&'static str, T)], value: &T) -> &'static str {
-    words.iter().find(|(_, known)| known == value).map_or("", |(word, _)| word)
+/*>>name_of*/ fn word_of<T: PartialEq>(options: &[(&'static str, T)], value: &T) -> &'static str {
+    options.iter().find(|(_, candidate)| candidate == value).map_or("", |(name, _)| name)
 }
 
 fn answer(fields: &Value) -> Answer {

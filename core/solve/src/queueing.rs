@@ -1,7 +1,6 @@
-//! Queueing theory: means of a station in its steady state, by formula or by running the world.
+//! Queueing theory exercises: the steady-state means of a station, by formula or by simulation.
 //!
-//! Rates and times share any unit. W is the time in the system, Wq the time in the queue, L and Lq the numbers there.
-//! With `"simulate": {"samples": N, "seed": S}` the same figures are measured in the world, as far as they can be.
+//! Rates and times may use any common time unit. W is the time in the system and Wq the time in the queue; L and Lq are the corresponding numbers of jobs. With `"simulate": {"samples": N, "seed": S}`, the metrics are measured in a simulation where possible.
 
 mod formula;
 mod service;
@@ -12,31 +11,31 @@ use super::answer::Answer;
 use super::json_input::{JsonInput, quote_truncated};
 use service::ServiceDistribution;
 
-/// The most servers of one station.
+/// The maximum number of servers in a station.
 const SERVERS_MAX: i64 = 10_000;
 
-/// The most classes of one station.
+/// The maximum number of priority classes in a station.
 const CLASSES_MAX: usize = 100;
 
 /// A station with its parameters.
 enum Station {
-    /// Poisson arrivals, exponential service, `servers` of them, first come, first served.
+    /// M/M/c: Poisson arrivals and `servers` exponential servers, first come, first served. `single` selects the outputs of M/M/1.
     Markov { arrival_rate: f64, service_rate: f64, servers: i64, single: bool },
-    /// The same with one server and room for `places` in all; who finds it full goes away.
-    Bounded { arrival_rate: f64, service_rate: f64, places: i64 },
-    /// As many servers as it takes.
+    /// M/M/1/K: one server and at most `capacity` jobs in the system. Further arrivals are lost.
+    Bounded { arrival_rate: f64, service_rate: f64, /*>>capacity*/ places: i64 },
+    /// M/M/∞: unlimited servers.
     Unlimited { arrival_rate: f64, service_rate: f64 },
-    /// Poisson arrivals, any service, one server.
+    /// M/G/1: Poisson arrivals, any service distribution, one server.
     General { arrival_rate: f64, service: ServiceDistribution, order: ServiceOrder },
     /// Classes of decreasing priority.
     Classes { classes: Vec<Class>, preemptive: bool },
 }
 
-/// Who is served.
+/// The service discipline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum ServiceOrder {
     FirstCome,
-    /// All at once, each at an equal share.
+    /// Processor sharing: all jobs are served at once, with equal shares.
     Shared,
     ShortestRemaining,
     ShortestJob,
@@ -47,7 +46,7 @@ struct Class {
     service: ServiceDistribution,
 }
 
-/// `model`, `params` → `expect`, the figures of that model.
+/// Computes `expect`, the metrics of `model` with `params`.
 pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let station = read_station(case)?;
     let load = station.load();
@@ -55,11 +54,11 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         let message = format!("the load is {load}: expected less than 1, else the queue grows for ever");
         return Err(case.problem_at("params", message));
     }
-    let figures = match case.optional("simulate")? {
+    let metrics = match case.optional("simulate")? {
         Some(run) => simulate::measure(case, &station, &run),
         None => station.metrics().map_err(|message| case.problem_at("params", message)),
     };
-    Ok(Answer::Record(vec![("expect", figures?)]))
+    Ok(Answer::Record(vec![("expect", metrics?)]))
 }
 
 fn read_station(case: &JsonInput) -> Result<Station, Problem> {
@@ -109,7 +108,7 @@ fn read_station(case: &JsonInput) -> Result<Station, Problem> {
 const MODELS: &str = "M/M/1 FCFS, M/M/c FCFS, M/M/1/K, M/M/inf, M/G/1 FCFS, M/G/1 PS, M/G/1 SRPT, \
     M/G/1 non-preemptive SJF, M/M/1 priority non-preemptive, M/M/1 priority preemptive-resume";
 
-/// `arrival_rates` and `mean_service`, exponential, or `services` for others; the first class goes first.
+/// Reads `arrival_rates` and either `mean_service` (exponential) or `services` (any distribution). The first class has the highest priority.
 fn read_classes(params: &JsonInput) -> Result<Vec<Class>, Problem> {
     let rates = params.list("arrival_rates")?;
     if rates.is_empty() || rates.len() > CLASSES_MAX {
@@ -135,7 +134,7 @@ fn read_classes(params: &JsonInput) -> Result<Vec<Class>, Problem> {
 }
 
 impl Station {
-    /// ρ: the share of its time that a server is busy, or would be if it could keep up.
+    /// Returns the load ρ: the fraction of time that a server is busy, or would be if it could keep up.
     fn load(&self) -> f64 {
         match self {
             Self::Markov { arrival_rate, service_rate, servers, .. } => arrival_rate / (service_rate * *servers as f64),
@@ -143,7 +142,7 @@ impl Station {
                 arrival_rate / service_rate
             }
             Self::General { arrival_rate, service, .. } => arrival_rate * service.mean(),
-            Self::Classes { classes, .. } => classes.iter().map(|it| it.arrival_rate * it.service.mean()).sum(),
+            Self::Classes { classes, .. } => classes.iter().map(|class| class.arrival_rate * class.service.mean()).sum(),
         }
     }
 
@@ -155,8 +154,8 @@ impl Station {
             Self::Markov { arrival_rate, service_rate, servers, .. } => {
                 formula::many_servers(*arrival_rate, *service_rate, *servers)
             }
-            Self::Bounded { arrival_rate, service_rate, places } => {
-                formula::bounded(*arrival_rate, *service_rate, *places)
+            Self::Bounded { arrival_rate, service_rate, places: capacity } => {
+                formula::bounded(*arrival_rate, *service_rate, *capacity)
             }
             Self::Unlimited { arrival_rate, service_rate } => formula::unlimited(*arrival_rate, *service_rate),
             Self::General { arrival_rate, service, order } => formula::general(*arrival_rate, service, *order)?,
@@ -175,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn models_beside_the_points_of_the_oracles() {
+    fn bounded_unlimited_and_priority_models_match_known_values() {
         for (model, params, expected) in [
             (
                 "M/M/1/K",
@@ -194,14 +193,14 @@ mod tests {
                 r#"{"rho":0.7,"W_high":2,"W_low":4.333333,"Wq_high":1,"Wq_low":3.333333,"W":[2,4.333333],"Wq":[1,3.333333"#,
             ),
         ] {
-            let figures = format!(r#"{{"expect":{expected}"#);
-            assert!(answer(model, params).starts_with(&figures), "{}", answer(model, params));
+            let prefix = format!(r#"{{"expect":{expected}"#);
+            assert!(answer(model, params).starts_with(&prefix), "{}", answer(model, params));
         }
     }
 
     #[test]
-    fn sizes_that_are_known_shorten_the_mean() {
-        // The integrals by Simpson's rule with 400,000 steps, apart from this program.
+    fn size_based_policies_match_numerical_integration() {
+        // The expected values were computed independently, by Simpson's rule with 400,000 steps.
         let exponential = r#"{"kind": "exponential", "mean": 1}"#;
         let hyper = r#"{"kind": "hyperexponential", "p": 0.9, "mean1": 0.5, "mean2": 5.5}"#;
         for (model, load, service, expected) in [
@@ -221,15 +220,15 @@ mod tests {
             ("M/G/1 non-preemptive SJF", 0.7, r#"{"kind": "erlang", "k": 1, "mean": 1}"#, 2.312197),
         ] {
             let answer = answer(model, &format!(r#"{{"arrival_rate": {load}, "service": {service}}}"#));
-            let (_, seen) = answer.split_once(r#""W":"#).unwrap();
-            let seen: f64 = seen[..seen.find([',', '}']).unwrap()].parse().unwrap();
-            let last_digit: f64 = if expected == 1.796 { 1e-3 } else { 2e-6 };
-            assert!((seen - expected).abs() < last_digit, "{model} {load} {service}: {answer}");
+            let (_, actual) = answer.split_once(r#""W":"#).unwrap();
+            let actual: f64 = actual[..actual.find([',', '}']).unwrap()].parse().unwrap();
+            let tolerance: f64 = if expected == 1.796 { 1e-3 } else { 2e-6 };
+            assert!((actual - expected).abs() < tolerance, "{model} {load} {service}: {answer}");
         }
     }
 
     #[test]
-    fn what_makes_no_sense_is_an_error_in_its_place() {
+    fn invalid_input_is_reported_with_its_path() {
         for (model, params, path, message) in [
             ("M/M/1", r#"{"arrival_rate": 0.5}"#, "params.service_rate", "missing: expected a number above 0"),
             (

@@ -7,14 +7,14 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::quorum::{self, VoteResult};
 use switchyard_consensus::{Index, Membership, REPLICAS_MAX, ReplicaSet};
 
-/// `cfg`, `cfgj` (when joint), `acks` → `want`: the highest index that a quorum has; `inf` when there are no voters.
+/// Computes `want`, the highest index that a quorum has acknowledged (`inf` without voters), from the voters `cfg`, the second set `cfgj` of a joint configuration, and `acks`.
 pub(super) fn commit(case: &JsonInput) -> Result<Answer, Problem> {
     let (membership, names) = membership(case)?;
     let mut acks = [Index::ZERO; REPLICAS_MAX];
     for (name, ack) in case.field("acks", "an object of indexes")?.fields()? {
         let index = ack.as_integer(0, i64::MAX)? as u64;
-        if let Some(place) = names.iter().position(|known| *known == name) {
-            acks[place] = Index(index);
+        if let Some(replica) = names.iter().position(|candidate| *candidate == name) {
+            acks[replica] = Index(index);
         }
     }
     let reached = quorum::reached(&membership, |id| acks[id.index()]);
@@ -22,7 +22,7 @@ pub(super) fn commit(case: &JsonInput) -> Result<Answer, Problem> {
     Ok(Answer::Record(vec![("want", want)]))
 }
 
-/// `cfg`, `cfgj` (when joint), `votes` (`y` or `n`) → `want`: won, lost or pending.
+/// Computes `want` (`won`, `lost` or `pending`) from `cfg`, `cfgj` (if joint) and `votes` (`y` or `n`).
 pub(super) fn vote(case: &JsonInput) -> Result<Answer, Problem> {
     let (membership, names) = membership(case)?;
     let mut granted = ReplicaSet::EMPTY;
@@ -33,8 +33,8 @@ pub(super) fn vote(case: &JsonInput) -> Result<Answer, Problem> {
             "n" => &mut refused,
             _ => return Err(vote.mismatch(r#""y" or "n""#)),
         };
-        if let Some(place) = names.iter().position(|known| *known == name) {
-            *votes = votes.with(ReplicaId(place as u8));
+        if let Some(replica) = names.iter().position(|candidate| *candidate == name) {
+            *votes = votes.with(ReplicaId(replica as u8));
         }
     }
     let want = match quorum::vote(&membership, granted, refused) {
@@ -45,7 +45,7 @@ pub(super) fn vote(case: &JsonInput) -> Result<Answer, Problem> {
     Ok(Answer::Record(vec![("want", Answer::Text(want.into()))]))
 }
 
-/// The configuration, and the names of its members: the ids of a case may be any numbers.
+/// Reads the configuration, and returns it with each replica's id in the case, which may be any number.
 fn membership(case: &JsonInput) -> Result<(Membership, Vec<String>), Problem> {
     let mut names = Vec::new();
     let voters = voters(&case.field("cfg", "a list")?, &mut names)?;
@@ -57,14 +57,14 @@ fn voters(cfg: &JsonInput, names: &mut Vec<String>) -> Result<ReplicaSet, Proble
     let mut voters = ReplicaSet::EMPTY;
     for item in cfg.items()? {
         let name = item.as_integer(0, i64::MAX)?.to_string();
-        let place = names.iter().position(|known| *known == name).unwrap_or(names.len());
-        if place == REPLICAS_MAX {
+        let replica = names.iter().position(|candidate| *candidate == name).unwrap_or(names.len());
+        if replica == REPLICAS_MAX {
             return Err(item.problem(format!("expected at most {REPLICAS_MAX} different members")));
         }
-        if place == names.len() {
+        if replica == names.len() {
             names.push(name);
         }
-        voters = voters.with(ReplicaId(place as u8));
+        voters = voters.with(ReplicaId(replica as u8));
     }
     Ok(voters)
 }
@@ -74,7 +74,7 @@ mod tests {
     use crate::solve;
 
     #[test]
-    fn what_makes_no_sense_is_an_error_in_its_place() {
+    fn invalid_input_is_reported_with_its_path() {
         for (kind, case, path, message) in [
             ("commit", r#"{"cfg": [1]}"#, "acks", "missing: expected an object of indexes"),
             ("commit", r#"{"cfg": [1], "acks": [2]}"#, "acks", "expected an object, not a list"),

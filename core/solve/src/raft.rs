@@ -1,6 +1,6 @@
-//! Raft: one server is put in a state, something happens to it, and the answer is the state after and what it sent.
+//! Raft exercises: one server starts in a given state and handles some events. The answer is its resulting state and the messages it sent.
 //!
-//! The server is the leaf that worlds run, with nothing switched on but what the case's `options` ask for.
+//! The server is the implementation that simulations use. Pre-vote and check-quorum are off unless the case's `options` enable them.
 
 mod event;
 mod render;
@@ -17,59 +17,58 @@ use switchyard_consensus::{
     Request, RequestId, Response, Stamp, Term,
 };
 
-/// Commands and snapshots say nothing here.
+/// A Raft server whose commands and snapshots carry no data.
 type Server = Raft<(), ()>;
 type Message = <Server as Protocol>::Message;
 
 /// The largest term or index.
 const NUMBER_MAX: i64 = 1_000_000_000_000;
 
-/// `self`, `voters`, `learners`, `options`, `given`, `when` → the server afterwards, its reply, what it sent with the
-/// last event, and the reads that it answered.
+/// Sets a server up from `self`, `voters`, `learners`, `options` and the state `given`, and applies the events in `when`. The answer has the final state, the reply and other messages sent for the last event, and the answered reads.
 pub(super) fn solve_vector(case: &JsonInput) -> Result<Answer, Problem> {
-    let mut bench = RaftHarness::new(case)?;
+    let mut harness = RaftHarness::new(case)?;
     for event in case.list("when")? {
-        bench.on_event(&event)?;
+        harness.on_event(&event)?;
     }
-    Ok(render::server(&bench))
+    Ok(render::server(&harness))
 }
 
-/// A server with what is around it.
+/// A Raft server with its timers and a record of its outputs.
 struct RaftHarness {
     server: Server,
     boot: Boot<Server>,
     out: Outbox<Server>,
     timers: BTreeSet<Timer>,
-    /// What the last event made it send.
+    /// The messages sent for the last event.
     sent: Vec<(ReplicaId, Message)>,
-    /// Who sent the last event, if it was a message.
+    /// The sender of the last event, if that was a message.
     last_sender: Option<ReplicaId>,
-    /// The contexts of the reads that were asked, by request id.
+    /// The `ctx` value of each read request, indexed by request id.
     read_contexts: Vec<Value>,
-    /// The reads that were answered: which, and the index.
+    /// The answered reads, as request id and read index.
     answered_reads: Vec<(usize, Index)>,
-    /// The last round of heartbeats sent to each.
+    /// The last heartbeat round sent to each replica.
     rounds: [u64; REPLICAS_MAX],
 }
 
 impl RaftHarness {
     fn new(case: &JsonInput) -> Result<Self, Problem> {
-        let given = case.field("given", "the server's state")?;
+        let initial = case.field("given", "the server's state")?;
         let learners = case.optional("learners")?.map(|list| read_replicas(&list)).transpose()?.unwrap_or_default();
         let voters = read_replicas(&case.field("voters", "a list")?)?;
         let membership = Membership { voters, outgoing: ReplicaSet::EMPTY, learners };
-        let (storage, snapshot_index) = storage(&given, membership)?;
+        let (storage, snapshot_index) = storage(&initial, membership)?;
         let boot: Boot<Server> =
             Boot { id: read_replica(&case.field("self", "a server")?)?, params: params(case)?, membership, storage };
         let last = boot.storage.log.last_index();
-        let commit = given.optional("commit")?.map_or(Ok(snapshot_index), |commit| read_index(&commit))?;
+        let commit = initial.optional("commit")?.map_or(Ok(snapshot_index), |commit| read_index(&commit))?;
         if commit > last {
-            return Err(given.problem_at("commit", format!("the log ends at {last}: expected at most that")));
+            return Err(initial.problem_at("commit", format!("the log ends at {last}: expected at most that")));
         }
-        let setting = Setting { role: role(&given)?, commit_index: commit };
+        let setting = Setting { role: role(&initial)?, commit_index: commit };
         let mut out = Outbox::without_notes();
         let server = Raft::in_setting(boot.clone(), setting, &mut out);
-        let mut bench = Self {
+        let mut harness = Self {
             server,
             boot,
             out,
@@ -80,11 +79,11 @@ impl RaftHarness {
             answered_reads: Vec::new(),
             rounds: [0; REPLICAS_MAX],
         };
-        bench.apply_effects();
-        Ok(bench)
+        harness.apply_effects();
+        Ok(harness)
     }
 
-    /// Does what the last handler wants done, as far as it can be seen from outside.
+    /// Applies the externally visible effects of the last handler.
     fn apply_effects(&mut self) {
         for effect in self.out.drain() {
             match effect {
@@ -123,7 +122,7 @@ impl RaftHarness {
         self.apply_effects();
     }
 
-    /// All that was not stored is gone.
+    /// Restarts the server, which keeps only its persistent state.
     fn restart(&mut self) {
         self.timers.clear();
         let boot = Boot { storage: self.server.storage().clone(), ..self.boot.clone() };
@@ -132,32 +131,32 @@ impl RaftHarness {
     }
 }
 
-fn read_replica(given: &JsonInput) -> Result<ReplicaId, Problem> {
-    Ok(ReplicaId(given.as_integer(0, REPLICAS_MAX as i64 - 1)? as u8))
+fn read_replica(input: &JsonInput) -> Result<ReplicaId, Problem> {
+    Ok(ReplicaId(input.as_integer(0, REPLICAS_MAX as i64 - 1)? as u8))
 }
 
-fn read_replicas(given: &JsonInput) -> Result<ReplicaSet, Problem> {
-    given.items()?.iter().map(read_replica).collect()
+fn read_replicas(input: &JsonInput) -> Result<ReplicaSet, Problem> {
+    input.items()?.iter().map(read_replica).collect()
 }
 
-fn read_index(given: &JsonInput) -> Result<Index, Problem> {
-    Ok(Index(given.as_integer(0, NUMBER_MAX)? as u64))
+fn read_index(input: &JsonInput) -> Result<Index, Problem> {
+    Ok(Index(input.as_integer(0, NUMBER_MAX)? as u64))
 }
 
-fn read_term(given: &JsonInput) -> Result<Term, Problem> {
-    Ok(Term(given.as_integer(0, NUMBER_MAX)? as u64))
+fn read_term(input: &JsonInput) -> Result<Term, Problem> {
+    Ok(Term(input.as_integer(0, NUMBER_MAX)? as u64))
 }
 
-/// Entries that say nothing, of these terms.
-fn read_entries(given: &JsonInput) -> Result<Entries<()>, Problem> {
-    let entry = |given| {
+/// Reads a list of terms as log entries with empty commands.
+fn read_entries(input: &JsonInput) -> Result<Entries<()>, Problem> {
+    let entry = |input| {
         let payload = Payload::Command { stamp: Stamp::default(), command: () };
-        Ok(Entry { term: read_term(&given)?, payload })
+        Ok(Entry { term: read_term(&input)?, payload })
     };
-    Ok(given.items()?.into_iter().map(entry).collect::<Result<Vec<_>, Problem>>()?.into_iter().collect())
+    Ok(input.items()?.into_iter().map(entry).collect::<Result<Vec<_>, Problem>>()?.into_iter().collect())
 }
 
-/// The paper's Raft with what `options` adds.
+/// Returns the parameters of the Raft paper with fast backtracking, eager commit and the extensions in `options`.
 fn params(case: &JsonInput) -> Result<Params, Problem> {
     let options = case.optional("options")?;
     let flag = |key: &str| -> Result<bool, Problem> {
@@ -175,14 +174,14 @@ fn params(case: &JsonInput) -> Result<Params, Problem> {
     })
 }
 
-fn storage(given: &JsonInput, membership: Membership) -> Result<(Storage<(), ()>, Index), Problem> {
+fn storage(input: &JsonInput, membership: Membership) -> Result<(Storage<(), ()>, Index), Problem> {
     let mut storage = Storage {
-        current_term: read_term(&given.field("term", "the current term")?)?,
-        voted_for: given.optional("votedFor")?.map(|voted_for| read_replica(&voted_for)).transpose()?,
+        current_term: read_term(&input.field("term", "the current term")?)?,
+        voted_for: input.optional("votedFor")?.map(|voted_for| read_replica(&voted_for)).transpose()?,
         ..Storage::default()
     };
     let mut base = Index::ZERO;
-    if let Some(snapshot) = given.optional("snapshot")? {
+    if let Some(snapshot) = input.optional("snapshot")? {
         base = read_index(&snapshot.field("index", "the last index in it")?)?;
         if base > Index::ZERO {
             let last_included_term = read_term(&snapshot.field("term", "the term of its last entry")?)?;
@@ -191,35 +190,34 @@ fn storage(given: &JsonInput, membership: Membership) -> Result<(Storage<(), ()>
             storage.write(Write::Snapshot { snapshot, base });
         }
     }
-    let log = given.optional("log")?.map_or(Ok(Entries::empty()), |log| read_entries(&log))?;
+    let log = input.optional("log")?.map_or(Ok(Entries::empty()), |log| read_entries(&log))?;
     storage.write(Write::Append { previous: base, entries: log });
     Ok((storage, base))
 }
 
-fn role(given: &JsonInput) -> Result<SettingRole, Problem> {
-    let marks = |key: &str| -> Result<Vec<(ReplicaId, Index)>, Problem> {
-        let Some(marks) = given.optional(key)? else { return Ok(Vec::new()) };
-        let mark = |(name, mark): (String, JsonInput)| {
+fn role(input: &JsonInput) -> Result<SettingRole, Problem> {
+    let read_peer_indices = |key: &str| -> Result<Vec<(ReplicaId, Index)>, Problem> {
+        let Some(indices) = input.optional(key)? else { return Ok(Vec::new()) };
+        let read_entry = |(name, index): (String, JsonInput)| {
             let id = name.parse().ok().filter(|id| usize::from(*id) < REPLICAS_MAX);
-            let id = id.ok_or_else(|| marks.problem(format!("{name:?} is not a server")))?;
-            Ok((ReplicaId(id), read_index(&mark)?))
+            let id = id.ok_or_else(|| indices.problem(format!("{name:?} is not a server")))?;
+            Ok((ReplicaId(id), read_index(&index)?))
         };
-        marks.fields()?.into_iter().map(mark).collect()
+        indices.fields()?.into_iter().map(read_entry).collect()
     };
-    let role = given.field("role", "a role")?;
+    let role = input.field("role", "a role")?;
     Ok(match role.as_text()? {
         "follower" => {
-            SettingRole::Follower { leader: given.optional("leader")?.map(|leader| read_replica(&leader)).transpose()? }
+            SettingRole::Follower { leader: input.optional("leader")?.map(|leader| read_replica(&leader)).transpose()? }
         }
         "precandidate" => SettingRole::PreCandidate,
         "candidate" => SettingRole::Candidate,
-        "leader" => SettingRole::Leader { matched: marks("match")?, next: marks("next")? },
+        "leader" => SettingRole::Leader { matched: read_peer_indices("match")?, next: read_peer_indices("next")? },
         _ => return Err(role.mismatch(r#""follower", "precandidate", "candidate" or "leader""#)),
     })
 }
 
-/// `leaderTerm`, `leaderLog`, `followerLog` → both logs after the leader was elected in its term by a third server, and
-/// one new entry was replicated.
+/// Starts from `leaderLog` and `followerLog`, lets a third server elect the leader in `leaderTerm`, and replicates one new entry. The answer has both resulting logs.
 pub(super) fn solve_pair(case: &JsonInput) -> Result<Answer, Problem> {
     let leader_term = read_term(&case.field("leaderTerm", "a term")?)?;
     let leader_log = read_entries(&case.field("leaderLog", "a list")?)?;
@@ -240,7 +238,7 @@ pub(super) fn solve_pair(case: &JsonInput) -> Result<Answer, Problem> {
     settle(&mut servers, &mut out, |message| {
         matches!(message, Message::RequestVote { .. } | Message::RequestVoteReply { .. })
     });
-    // What the new leader has said so far is lost, so it says it again.
+    // The new leader's first appends were dropped, so trigger a resend.
     servers[0].on_timer(Timer::Heartbeat, &mut out);
     settle(&mut servers[..2], &mut out, |_| true);
     let proposal = Proposal { id: RequestId(0), stamp: Stamp::default(), command: () };
@@ -260,15 +258,15 @@ fn start_server(id: u8, current_term: Term, log: Entries<()>) -> Server {
     Raft::start(boot, &mut Outbox::without_notes())
 }
 
-/// Delivers what `passes`, in the order in which it was sent, until nothing is on the way. No other message is delivered.
-fn settle(servers: &mut [Server], out: &mut Outbox<Server>, passes: fn(&Message) -> bool) {
+/// Delivers messages in send order until none is in flight, dropping those that `should_deliver` rejects.
+fn settle(servers: &mut [Server], out: &mut Outbox<Server>, should_deliver: fn(&Message) -> bool) {
     let mut in_flight = std::collections::VecDeque::new();
     let mut from = ReplicaId(0);
     loop {
         for effect in out.drain() {
             if let Effect::Send { to, message } = effect
                 && to.index() < servers.len()
-                && passes(&message)
+                && should_deliver(&message)
             {
                 in_flight.push_back((from, to, message));
             }

@@ -1,5 +1,4 @@
-//! Exercises about retries, breakers, limits, detectors, availability, scaling and large jobs. Each drives a leaf, with the
-//! case's fields as its parameters. Cases count in milliseconds, leaves in microseconds.
+//! Exercises about retries, circuit breakers, limits, failure detectors, availability, scaling and batch jobs. Each runs a policy implementation with the case's fields as parameters. Cases use milliseconds, and policies microseconds.
 
 pub(super) mod retry;
 pub(super) mod guard;
@@ -20,14 +19,14 @@ type SolveResult = Result<Answer, Problem>;
 /// The largest count of anything in a case.
 const COUNT_MAX: u32 = 1_000_000;
 
-/// The policy `key` with parameters from fields. `names` has `field:parameter` for each, with `!` before one that must be there.
-fn read_leaf_policy<F: Family>(key: &str, given: Option<&JsonInput>, names: &str) -> Result<Policy<F>, Problem> {
+/// Builds the policy `key` with parameters read from `input`. `names` is a space-separated list of `field:parameter` pairs, in which a leading `!` marks a required field.
+/*>>read_mapped_policy*/ fn read_leaf_policy<F: Family>(key: &str, input: Option<&JsonInput>, names: &str) -> Result<Policy<F>, Problem> {
     let mut policy = Policy::<F>::new(key).expect("exercises name policies of the table");
-    let Some(given) = given else { return Ok(policy) };
+    let Some(input) = input else { return Ok(policy) };
     for (name, key) in names.split_whitespace().filter_map(|pair| pair.split_once(':')) {
         let Some(param) = policy.entry().params.iter().find(|param| param.key == key) else { continue };
         let field =
-            name.strip_prefix('!').map_or_else(|| given.optional(name), |name| given.field(name, "a number").map(Some));
+            name.strip_prefix('!').map_or_else(|| input.optional(name), |name| input.field(name, "a number").map(Some));
         let Some(field) = field? else { continue };
         let value = match param.kind {
             ParamKind::Duration { .. } => Value::Duration(field.as_millis()?),
@@ -43,7 +42,7 @@ fn read_leaf_policy<F: Family>(key: &str, given: Option<&JsonInput>, names: &str
 impl JsonInput<'_> {
     fn as_within(&self, min: f64, max: f64) -> Result<f64, Problem> {
         Some(self.as_number()?)
-            .filter(|it| (min..=max).contains(it))
+            .filter(|number| (min..=max).contains(number))
             .ok_or_else(|| self.mismatch(&format!("a number from {min} to {max}")))
     }
 
@@ -63,7 +62,7 @@ impl JsonInput<'_> {
         Ok(Duration((self.as_amount()? * 1e3).round() as u64))
     }
 
-    /// Moves a clock on to this millisecond.
+    /// Reads a time in milliseconds and advances `clock` to it. Time must not go backwards.
     fn advance_clock(&self, clock: &mut Time) -> Result<Time, Problem> {
         let now = Time::ZERO + self.as_millis()?;
         if now < std::mem::replace(clock, now) { Err(self.mismatch("a time not before the last one")) } else { Ok(now) }
@@ -77,14 +76,14 @@ impl JsonInput<'_> {
             .ok_or_else(|| self.mismatch(&format!("one of {}", options.join(", "))))
     }
 
-    /// A list of at least so many entries.
-    fn as_row(&self, least: usize) -> Result<Vec<Self>, Problem> {
+    /// Reads a list of at least `min_len` entries.
+    fn as_row(&self, min_len: usize) -> Result<Vec<Self>, Problem> {
         Some(self.items()?)
-            .filter(|row| row.len() >= least)
-            .ok_or_else(|| self.problem(format!("expected at least {least} entries")))
+            .filter(|row| row.len() >= min_len)
+            .ok_or_else(|| self.problem(format!("expected at least {min_len} entries")))
     }
 
-    /// A field that is a number, read in some way.
+    /// Parses the required numeric field `key` with `read`.
     fn read<T>(&self, key: &str, read: fn(&Self) -> Result<T, Problem>) -> Result<T, Problem> {
         read(&self.field(key, "a number")?)
     }
@@ -98,7 +97,7 @@ impl JsonInput<'_> {
     }
 }
 
-/// Twelve significant digits: availabilities differ far behind the sixth decimal.
+/// Rounds a non-integer to twelve significant digits, because availabilities differ far beyond the sixth decimal.
 fn number(value: impl Into<f64>) -> Answer {
     let value: f64 = value.into();
     let rounded = format!("{value:.11e}").parse().unwrap_or(value);

@@ -1,10 +1,10 @@
-//! The scenarios that exercises are solved in: workers, tasks and a discipline, and nothing between them.
+//! Builders for the minimal scenarios that exercises are simulated in: only workers, tasks and a queue policy.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_policies::queue::QueuePolicy;
 use switchyard_scenario::{Binding, NodeSpec, Policies, Scenario, Source, TaskSpec, VERSION};
 
-/// So many servers of speed 1. One server has the queue itself, several share a central one.
+/// Returns a scenario with `servers` servers of speed 1. A single server has a local queue, and several share a central one.
 pub(super) fn scenario(servers: u16, queue: QueuePolicy, workload: Vec<Source>) -> Scenario {
     let binding = if servers == 1 { Binding::Early } else { Binding::Late };
     Scenario {
@@ -16,19 +16,19 @@ pub(super) fn scenario(servers: u16, queue: QueuePolicy, workload: Vec<Source>) 
     }
 }
 
-/// One server of speed 1 with so many processors, and the queue itself.
+/// Returns a scenario with one server of speed 1, which has `processors` processors and a local queue.
 pub(super) fn machine(processors: u16, queue: QueuePolicy, workload: Vec<Source>) -> Scenario {
     let mut scenario = scenario(1, queue, workload);
     scenario.nodes[0].cpu = processors.into();
     scenario
 }
 
-/// A source that has nothing to send yet.
+/// Returns a workload source without any tasks.
 pub(super) fn source(class: &str) -> Source {
     Source { class: class.to_owned(), ..Source::default() }
 }
 
-/// A task written out.
+/// Returns a task for a source's explicit task list.
 pub(super) fn task(arrival: Time, work: Duration, priority: Option<i32>) -> TaskSpec {
     TaskSpec { arrival, work, priority, ..TaskSpec::default() }
 }

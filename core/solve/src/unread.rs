@@ -1,4 +1,4 @@
-//! Notes about the fields of a case that its solver never reads, or reads otherwise than its author may expect.
+//! Warnings about input fields that an exercise's solver never reads, or interprets differently than the author may expect.
 //!
 //! Every lookup is recorded, so no kind needs a list of its fields. An object in which nothing is looked up, such as an id, is
 //! taken as a whole and not examined.
@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::hint::short;
 use switchyard_scenario::Note;
 
-/// The most notes of a case.
+/// The maximum number of top-level notes, and of nested notes, for one case.
 const NOTES_MAX: usize = 20;
 
 /// Fields that describe a case, or a part of one, to its reader.
@@ -43,20 +43,20 @@ impl FieldReads {
     }
 }
 
-/// What a solved case says and its solver did not read.
+/// Notes on the fields of a solved case that its solver did not read.
 #[derive(Default)]
 pub(super) struct UnusedFields {
     /// Fields of the case itself. Callers may keep their own data there, so these do not change the answer.
     pub top_level: Vec<Note>,
     /// Fields inside those that are read, such as `params.quantum`.
     pub nested: Vec<Note>,
-    /// A key that each of many jobs has is named once.
+    /// The keys already reported, so that a key shared by many jobs is reported once.
     keys: BTreeSet<String>,
 }
 
 impl UnusedFields {
-    /// A case may hold its expected answer under the keys of `answer`.
-    pub fn of(case: &JsonInput, answer: &Answer) -> Self {
+    /// Finds the unused fields of `case`. Keys that occur in `answer` are exempt, because a case may store its expected answer there.
+    /*>>find*/ pub fn of(case: &JsonInput, answer: &Answer) -> Self {
         let mut unread = Self::default();
         for (key, value, is_read) in fields(case.field_reads(), case.value()) {
             let path = format!("{}.{}", case.path(), short(key));
@@ -69,7 +69,7 @@ impl UnusedFields {
         unread
     }
 
-    /// The parser of JSON bounds the depth.
+    /// Collects notes on the fields below `value`. The JSON parser's depth limit bounds the recursion.
     fn search(&mut self, reads: &FieldReads, value: &Value, path: &str) {
         let is_nested = |value: &Value| value.is_array() || value.is_object();
         for (index, item) in value.as_array().into_iter().flatten().enumerate().filter(|(_, item)| is_nested(item)) {
@@ -89,7 +89,7 @@ impl UnusedFields {
     }
 }
 
-/// The fields that say something of an object that was looked into, and whether each was read.
+/// Returns the fields of `object` and whether each was read, skipping unread nulls and annotations. Returns nothing if no lookup was made in `object`.
 fn fields<'a>(reads: &'a FieldReads, object: &'a Value) -> impl Iterator<Item = (&'a str, &'a Value, bool)> {
     let opened = object.as_object().filter(|_| reads.objects.borrow().contains(&std::ptr::from_ref(object)));
     opened.into_iter().flatten().filter_map(|(key, value)| {

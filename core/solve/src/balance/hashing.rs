@@ -15,19 +15,19 @@ use switchyard_policies::balance::maglev::{self, TableMember, is_prime, table_me
 use switchyard_policies::balance::ring::POINTS_MAX;
 use switchyard_policies::balance::ring_hash;
 
-/// The most servers, hosts or nodes.
+/// The maximum number of servers, hosts or nodes.
 const HOSTS_MAX: usize = 10_000;
 
-/// The most keys or hashes.
+/// The maximum number of keys or hashes.
 const KEYS_MAX: usize = 1_000_000;
 
-/// The most slots of a table; Envoy's bound too.
+/// The maximum size of a Maglev table, as in Envoy.
 const SLOTS_MAX: i64 = 5_000_011;
 
-/// The most steps of an answer: servers times keys, or hosts times slots.
+/// The maximum work for one answer: servers times keys, or hosts times slots.
 const STEPS_MAX: u64 = 1_000_000_000;
 
-/// `servers`, `weights` (1 each when they are not given), `keys` → `picks`.
+/// Computes `picks` from `servers`, `weights` (default 1 each) and `keys`.
 pub(in super::super) fn ketama(case: &JsonInput) -> Result<Answer, Problem> {
     let servers = texts(case, "servers", 1, HOSTS_MAX)?;
     let weights = weights(case, servers.len())?;
@@ -39,7 +39,7 @@ pub(in super::super) fn ketama(case: &JsonInput) -> Result<Answer, Problem> {
     picks(case, "ketama", &servers, &weights)
 }
 
-/// `servers`, `weights`, `keys` → `picks`.
+/// Computes `picks` from `servers`, `weights` and `keys`.
 pub(in super::super) fn modulo_hash(case: &JsonInput) -> Result<Answer, Problem> {
     let servers = texts(case, "servers", 1, HOSTS_MAX)?;
     case.list("weights")?;
@@ -47,29 +47,28 @@ pub(in super::super) fn modulo_hash(case: &JsonInput) -> Result<Answer, Problem>
     picks(case, "modulo_hash", &servers, &weights)
 }
 
-/// The place of the server of each key.
+/// Returns the index of each key's server.
 fn picks(case: &JsonInput, policy: &str, servers: &[&str], weights: &[u32]) -> Result<Answer, Problem> {
     let keys = texts(case, "keys", 0, KEYS_MAX)?;
     check_steps(case, "keys", servers.len(), keys.len() as u64)?;
     let nodes = named_nodes(servers, weights);
-    let mut bench = BalancerHarness::new(policy);
-    let pick = |key: &&str| number(bench.pick_by_key(key, &nodes).index());
+    let mut harness = BalancerHarness::new(policy);
+    let pick = |key: &&str| number(harness.pick_by_key(key, &nodes).index());
     let picks = keys.iter().map(pick).collect();
     Ok(Answer::Record(vec![("picks", Answer::List(picks))]))
 }
 
-/// `hash`, `hosts`, `minimum_ring_size`, `hashes` → `ring`, `picks`: positions and hashes, each with the place of its
-/// host. `weights` and `maximum_ring_size` may be there too.
+/// Computes `ring` and `picks` from `hash`, `hosts`, `minimum_ring_size`, `hashes`, and the optional `weights` and `maximum_ring_size`. The outputs pair each ring position and each hash with the index of its host.
 pub(in super::super) fn ring_hash(case: &JsonInput) -> Result<Answer, Problem> {
     let hash = case.field("hash", "a text")?;
     let name = hash.as_text()?;
-    let place = HASHES.iter().position(|known| *known == name);
-    let function = RingHash::from_index(place.ok_or_else(|| hash.mismatch(&format!("one of {}", HASHES.join(", "))))?);
+    let index = HASHES.iter().position(|candidate| *candidate == name);
+    let function = RingHash::from_index(index.ok_or_else(|| hash.mismatch(&format!("one of {}", HASHES.join(", "))))?);
     let hosts = texts(case, "hosts", 1, HOSTS_MAX)?;
     let weights = weights(case, hosts.len())?;
     let minimum = case.integer("minimum_ring_size", 1, POINTS_MAX as i64)?;
     let maximum = case.optional("maximum_ring_size")?;
-    let maximum = maximum.map(|given| given.as_integer(minimum, POINTS_MAX as i64)).transpose()?;
+    let maximum = maximum.map(|input| input.as_integer(minimum, POINTS_MAX as i64)).transpose()?;
     let size =
         ring_hash::ring_scale(weights.iter().copied(), minimum as u64, maximum.map_or(u64::MAX, |max| max as u64));
     if size > POINTS_MAX as f64 {
@@ -81,8 +80,8 @@ pub(in super::super) fn ring_hash(case: &JsonInput) -> Result<Answer, Problem> {
         (0..).map(NodeId).zip(hosts).zip(weights).map(|((id, name), weight)| (id, name, weight)).collect();
     let ring = ring_hash::ring(function, &hosts, minimum as u64, maximum.map_or(POINTS_MAX, |max| max as u64));
     let pair = |at: u64, node: NodeId| Answer::List(vec![Answer::Text(at.to_string()), number(node.index())]);
-    let pick = |given: &JsonInput| {
-        let hash = given.as_u64()?;
+    let pick = |input: &JsonInput| {
+        let hash = input.as_u64()?;
         Ok(pair(hash, ring.walk(hash).next().expect("some host has a weight, so the ring has points")))
     };
     let picks = hashes.iter().map(pick).collect::<Result<_, Problem>>()?;
@@ -90,13 +89,13 @@ pub(in super::super) fn ring_hash(case: &JsonInput) -> Result<Answer, Problem> {
     Ok(Answer::Record(vec![("ring", Answer::List(points)), ("picks", Answer::List(picks))]))
 }
 
-/// `hosts`, `weights`, `M` or `offset_skip`, `M` → `table`: the place of the host of each slot.
+/// Computes `table`, the host index for each of `M` slots, from `weights` and either `hosts` or `offset_skip`.
 pub(in super::super) fn maglev(case: &JsonInput) -> Result<Answer, Problem> {
     let slots = case.integer("M", 2, SLOTS_MAX)? as u64;
     if !is_prime(slots) {
         return Err(case.field("M", "a prime")?.mismatch("a prime: in others not every skip comes to every slot"));
     }
-    let fillers = match case.optional("offset_skip")? {
+    let members = match case.optional("offset_skip")? {
         Some(rows) => permutations(case, &rows, slots)?,
         None => {
             let hosts = texts(case, "hosts", 1, HOSTS_MAX)?;
@@ -104,8 +103,8 @@ pub(in super::super) fn maglev(case: &JsonInput) -> Result<Answer, Problem> {
             table_members(&hosts.into_iter().zip(weights).collect::<Vec<_>>(), slots)
         }
     };
-    check_steps(case, "M", fillers.len(), slots)?;
-    let table = maglev::table(&fillers, slots).into_iter().map(number).collect();
+    check_steps(case, "M", members.len(), slots)?;
+    let table = maglev::table(&members, slots).into_iter().map(number).collect();
     Ok(Answer::Record(vec![("table", Answer::List(table))]))
 }
 
@@ -120,25 +119,25 @@ fn permutations(case: &JsonInput, rows: &JsonInput, slots: u64) -> Result<Vec<Ta
         let skip = skip.as_integer(1, last)? as u64;
         Ok(TableMember { host, weight: weights[host], offset, skip })
     };
-    let fillers = rows.iter().enumerate().map(row).collect::<Result<Vec<_>, _>>()?;
-    Ok(fillers.into_iter().filter(|filler| filler.weight > 0).collect())
+    let members = rows.iter().enumerate().map(row).collect::<Result<Vec<_>, _>>()?;
+    Ok(members.into_iter().filter(|member| member.weight > 0).collect())
 }
 
-/// `key`, `buckets` → `bucket`.
+/// Computes `bucket` from `key` and `buckets`.
 pub(in super::super) fn jump_hash(case: &JsonInput) -> Result<Answer, Problem> {
     let key = case.field("key", "a whole number of 64 bits, as a text or a number")?.as_u64()?;
     let buckets = case.integer("buckets", 1, i64::from(i32::MAX))? as u32;
     Ok(Answer::Record(vec![("bucket", number(jump(key, buckets) as usize))]))
 }
 
-/// `nodes`, `keys` → `picks`: the name of each key's node.
+/// Computes `picks`, the name of each key's node, from `nodes` and `keys`.
 pub(in super::super) fn rendezvous(case: &JsonInput) -> Result<Answer, Problem> {
     let names = texts(case, "nodes", 1, HOSTS_MAX)?;
     let keys = texts(case, "keys", 0, KEYS_MAX)?;
     check_steps(case, "keys", names.len() * 10, keys.len() as u64)?;
     let nodes = named_nodes(&names, &vec![1; names.len()]);
-    let mut bench = BalancerHarness::new("rendezvous");
-    let pick = |key: &&str| ((*key).to_owned(), Value::from(names[bench.pick_by_key(key, &nodes).index()]));
+    let mut harness = BalancerHarness::new("rendezvous");
+    let pick = |key: &&str| ((*key).to_owned(), Value::from(names[harness.pick_by_key(key, &nodes).index()]));
     let picks = keys.iter().map(pick).gather();
     Ok(Answer::Record(vec![("picks", Answer::Verbatim(Value::Object(picks)))]))
 }
@@ -147,7 +146,7 @@ fn number(number: usize) -> Answer {
     Answer::Number(number as f64)
 }
 
-/// Nodes with these names and weights. Those of weight 0 take no part.
+/// Builds nodes with these names and weights. Nodes of weight 0 are not eligible.
 fn named_nodes(names: &[&str], weights: &[u32]) -> Vec<NodeState> {
     let mut nodes = BalancerHarness::idle_nodes(weights);
     for (node, name) in nodes.iter_mut().zip(names) {
@@ -157,40 +156,40 @@ fn named_nodes(names: &[&str], weights: &[u32]) -> Vec<NodeState> {
     nodes
 }
 
-/// A weight for each of so many; 1 where none are given.
+/// Reads `count` weights, which default to 1 if the field is absent.
 fn weights(case: &JsonInput, count: usize) -> Result<Vec<u32>, Problem> {
-    let Some(given) = case.optional("weights")? else { return Ok(vec![1; count]) };
-    let weights = given.items()?;
+    let Some(input) = case.optional("weights")? else { return Ok(vec![1; count]) };
+    let weights = input.items()?;
     if weights.len() == count {
         read_weights(case, &weights)
     } else {
-        Err(given.problem(format!("{} weights for {count}: expected one for each", weights.len())))
+        Err(input.problem(format!("{} weights for {count}: expected one for each", weights.len())))
     }
 }
 
-fn list<'a>(case: &JsonInput<'a>, key: &str, least: usize, max: usize) -> Result<Vec<JsonInput<'a>>, Problem> {
-    check_length(case, key, case.list(key)?, least, max)
+fn list<'a>(case: &JsonInput<'a>, key: &str, min: usize, max: usize) -> Result<Vec<JsonInput<'a>>, Problem> {
+    check_length(case, key, case.list(key)?, min, max)
 }
 
 fn check_length<'a>(
     case: &JsonInput,
     key: &str,
     items: Vec<JsonInput<'a>>,
-    least: usize,
+    min: usize,
     max: usize,
 ) -> Result<Vec<JsonInput<'a>>, Problem> {
-    if (least..=max).contains(&items.len()) {
+    if (min..=max).contains(&items.len()) {
         Ok(items)
     } else {
-        Err(case.problem_at(key, format!("expected {least} to {max} of them, not {}", items.len())))
+        Err(case.problem_at(key, format!("expected {min} to {max} of them, not {}", items.len())))
     }
 }
 
-fn texts<'a>(case: &JsonInput<'a>, key: &str, least: usize, max: usize) -> Result<Vec<&'a str>, Problem> {
-    list(case, key, least, max)?.iter().map(JsonInput::as_text).collect()
+fn texts<'a>(case: &JsonInput<'a>, key: &str, min: usize, max: usize) -> Result<Vec<&'a str>, Problem> {
+    list(case, key, min, max)?.iter().map(JsonInput::as_text).collect()
 }
 
-/// Whether so many times so many are few enough to be looked at.
+/// Checks that `hosts * times` does not exceed `STEPS_MAX`.
 fn check_steps(case: &JsonInput, key: &str, hosts: usize, times: u64) -> Result<(), Problem> {
     if hosts as u64 * times <= STEPS_MAX {
         Ok(())
@@ -204,7 +203,7 @@ mod tests {
     use crate::balance::tests::{assert_error, assert_solved};
 
     #[test]
-    fn keys_go_where_the_rules_say() {
+    fn keys_map_to_the_expected_hosts() {
         for (kind, case, expected) in [
             ("ketama", r#"{"servers": ["a:1"], "keys": ["x", "", "数据"]}"#, r#"{"picks":[0,0,0]}"#),
             ("ketama", r#"{"servers": ["a:1", "b:1"], "weights": [0, 3], "keys": ["x", "y"]}"#, r#"{"picks":[1,1]}"#),
@@ -232,7 +231,7 @@ mod tests {
     }
 
     #[test]
-    fn what_makes_no_sense_is_an_error_in_its_place() {
+    fn invalid_input_is_reported_with_its_path() {
         const U64: &str = "expected a whole number from 0 to 18446744073709551615, as a text or a number, not";
         for (kind, case, path, message) in [
             ("ketama", r#"{"servers": [], "keys": []}"#, "servers", "expected 1 to 10000 of them, not 0"),

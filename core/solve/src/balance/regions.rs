@@ -10,12 +10,12 @@ use switchyard_policies::balance::priority_failover::loads;
 /// Envoy's overprovisioning factor, in percent.
 const OVERPROVISIONING: u64 = 140;
 
-/// What a percentage is a part of, in whole numbers.
-const WHOLE: u64 = 100_000_000;
+/// The fixed-point value that represents 100 %.
+/*>>HUNDRED_PERCENT*/ const WHOLE: u64 = 100_000_000;
 
 const LEVELS_MAX: usize = 1_000;
 
-/// `healthy_percent` of each level → `traffic_percent` of each.
+/// Computes each priority level's `traffic_percent` from the levels' `healthy_percent`.
 pub(in super::super) fn priority_failover(case: &JsonInput) -> Result<Answer, Problem> {
     let levels = case.list("healthy_percent")?;
     if levels.is_empty() || levels.len() > LEVELS_MAX {
@@ -29,18 +29,18 @@ pub(in super::super) fn priority_failover(case: &JsonInput) -> Result<Answer, Pr
     Ok(whole_numbers("traffic_percent", &loads(&healths)))
 }
 
-/// `x_available_percent` → `traffic` of regions X and Y, whose weights are 1 and 2; all of Y is available.
+/// Computes the `traffic` of regions X and Y from `x_available_percent`. Their weights are 1 and 2, and Y is fully available.
 pub(in super::super) fn locality_weighted(case: &JsonInput) -> Result<Answer, Problem> {
     let available = read_percent(&case.field("x_available_percent", "a number from 0 to 100")?)?;
     let shares = [health(available, WHOLE, OVERPROVISIONING), 2 * health(WHOLE, WHOLE, OVERPROVISIONING)];
     Ok(whole_numbers("traffic", &percents(&shares)))
 }
 
-/// A percentage as a part of [`WHOLE`].
-fn read_percent(given: &JsonInput) -> Result<u64, Problem> {
-    match given.as_number()? {
+/// Reads a percentage, scaled to [`HUNDRED_PERCENT`].
+fn read_percent(input: &JsonInput) -> Result<u64, Problem> {
+    match input.as_number()? {
         percent if (0.0..=100.0).contains(&percent) => Ok((percent * (WHOLE / 100) as f64 + 0.5) as u64),
-        _ => Err(given.mismatch("a number from 0 to 100")),
+        _ => Err(input.mismatch("a number from 0 to 100")),
     }
 }
 
@@ -48,7 +48,7 @@ fn whole_numbers(key: &'static str, values: &[u64]) -> Answer {
     Answer::Record(vec![(key, Answer::List(values.iter().map(|value| Answer::Number(*value as f64)).collect()))])
 }
 
-/// `a`, `b`, `R_km` → `km`: the great-circle distance by the haversine formula.
+/// Computes `km`, the great-circle distance between `a` and `b` on a sphere of radius `R_km`, by the haversine formula.
 pub(in super::super) fn geo(case: &JsonInput) -> Result<Answer, Problem> {
     let a = read_coordinates(case, "a")?;
     let b = read_coordinates(case, "b")?;
@@ -56,14 +56,14 @@ pub(in super::super) fn geo(case: &JsonInput) -> Result<Answer, Problem> {
     Ok(numbers([("km", radius * central_angle(a, b))]))
 }
 
-/// Latitude and longitude in degrees.
+/// Reads a latitude and a longitude in degrees.
 fn read_coordinates(case: &JsonInput, key: &str) -> Result<[f64; 2], Problem> {
-    let place = case.field(key, "[latitude, longitude]")?;
-    let parts = place.items()?;
-    let [latitude, longitude] = &parts[..] else { return Err(place.mismatch("[latitude, longitude]")) };
-    let angle = |given: &JsonInput, max: f64| match given.as_number()? {
+    let location = case.field(key, "[latitude, longitude]")?;
+    let parts = location.items()?;
+    let [latitude, longitude] = &parts[..] else { return Err(location.mismatch("[latitude, longitude]")) };
+    let angle = |input: &JsonInput, max: f64| match input.as_number()? {
         degrees if degrees.abs() <= max => Ok(degrees),
-        _ => Err(given.mismatch(&format!("degrees from -{max} to {max}"))),
+        _ => Err(input.mismatch(&format!("degrees from -{max} to {max}"))),
     };
     Ok([angle(latitude, 90.0)?, angle(longitude, 360.0)?])
 }
@@ -89,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn what_makes_no_sense_is_an_error_in_its_place() {
+    fn invalid_input_is_reported_with_its_path() {
         for (kind, case, path, message) in [
             ("geo", r#"{"a": [91, 0], "b": [0, 0], "R_km": 1}"#, "a[0]", "expected degrees from -90 to 90, not 91"),
             ("geo", r#"{"a": [1, 0], "b": [0, 0], "R_km": 0}"#, "R_km", "expected a number above 0, not 0"),

@@ -1,4 +1,4 @@
-//! Bounds on exercises, so that each is solved soon or refused at once.
+//! Size limits for CPU scheduling exercises, so that each is either solved quickly or rejected immediately.
 
 use super::Job;
 use super::timeshare::held_time;
@@ -7,16 +7,16 @@ use crate::json_input::JsonInput;
 use switchyard_base::clock::{Duration, LONGEST};
 use switchyard_policies::queue::QueuePolicy;
 
-/// The most jobs of a discipline that looks at all that wait for every decision.
+/// The maximum number of jobs under a policy that scans the whole queue for every decision.
 const SEARCHED_JOBS_MAX: usize = 5_000;
 
-/// The most times that jobs of one case may be put to run.
+/// The maximum number of time slices in one case.
 const SLICES_MAX: u64 = 2_000_000;
 
-/// The most decisions times the most tasks that each may look at.
+/// The limit on the number of decisions times the number of tasks that each may scan.
 const SCAN_STEPS_MAX: u64 = 500_000_000;
 
-/// Refuses what would take for ever, or would not end before the end of time.
+/// Rejects a case that would take too long to solve or would overflow simulated time.
 pub(super) fn check_bounds(
     case: &JsonInput,
     policy: &QueuePolicy,
@@ -45,23 +45,23 @@ pub(super) fn check_bounds(
     }
     // An arrival may cut one switch short and cause another.
     let switches = context_switch.0.saturating_mul(slices + ticks + count);
-    let lengths =
+    let durations =
         jobs.iter().map(|job| held_time(policy, job.length).0).chain([io_time, switches]).fold(0, u64::saturating_add);
     if policy.key() == "mlfq" && !policy.keyed_values().duration("boost").is_zero() {
-        let boosts = lengths / policy.keyed_values().duration("boost").0;
+        let boosts = durations / policy.keyed_values().duration("boost").0;
         if boosts > SLICES_MAX || boosts.saturating_mul(count) > SCAN_STEPS_MAX {
             return Err(case.problem_at("params.boost_period", format!("{boosts} boosts are too many: expected fewer")));
         }
     }
     let last_arrival = jobs.iter().map(|job| job.arrival.0).max().unwrap_or(0);
-    if last_arrival.saturating_add(lengths) <= LONGEST {
+    if last_arrival.saturating_add(durations) <= LONGEST {
         Ok(())
     } else {
         Err(case.problem_at("jobs", format!("all together would take more than {} ticks", LONGEST / 1_000_000)))
     }
 }
 
-/// Whether each decision looks at all that wait.
+/// Returns whether each decision of `policy` scans all waiting jobs.
 fn scans_queue(policy: &QueuePolicy) -> bool {
     match policy.key() {
         "priority" => !policy.keyed_values().duration("aging_interval").is_zero(),
@@ -70,7 +70,7 @@ fn scans_queue(policy: &QueuePolicy) -> bool {
     }
 }
 
-/// The shortest slice of a policy, and the parameter that says so; zero when there is none.
+/// Returns the path of the parameter that sets the shortest slice of `policy`, and that slice (zero if there is none).
 fn quantum(policy: &QueuePolicy) -> (&'static str, Duration) {
     let values = policy.keyed_values();
     match policy.key() {
@@ -85,7 +85,7 @@ fn quantum(policy: &QueuePolicy) -> (&'static str, Duration) {
     }
 }
 
-/// How many I/Os the jobs do, and how long all of them take.
+/// Returns the number of I/O operations of all jobs and their total duration.
 fn io(jobs: &[Job]) -> (u64, u64) {
     let ios = jobs.iter().filter_map(|job| job.io.map(|io| (job.length.0.saturating_sub(1) / io.every.0, io.length.0)));
     let listed = jobs.iter().flat_map(|job| &job.bursts).map(|burst| (1, burst.length.0));
@@ -94,7 +94,7 @@ fn io(jobs: &[Job]) -> (u64, u64) {
     })
 }
 
-/// Every slice has its draw, and each draw looks at all tickets.
+/// Checks that a lottery has a draw for every slice, and that scanning all tickets for each draw is affordable.
 fn check_draws(case: &JsonInput, policy: &QueuePolicy, slices: u64, jobs: u64) -> Result<(), Problem> {
     let draws = policy.keyed_values().integers("draws").len() as u64;
     if draws < slices {
@@ -108,18 +108,18 @@ fn check_draws(case: &JsonInput, policy: &QueuePolicy, slices: u64, jobs: u64) -
     }
 }
 
-/// A discipline that searches its queue after every tick may not have too many of both. Returns its ticks; 0 for any other.
+/// Limits the ticks and jobs of `least_laxity`, which scans its queue after every tick. Returns the number of ticks, or 0 for any other policy.
 pub(super) fn check_slices(
     case: &JsonInput,
     policy: &QueuePolicy,
     jobs: u64,
-    lengths: impl Iterator<Item = Duration>,
+    durations: impl Iterator<Item = Duration>,
 ) -> Result<u64, Problem> {
     if policy.key() != "least_laxity" {
         return Ok(0);
     }
     let tick = policy.keyed_values().duration("tick").0;
-    let ticks: u64 = lengths.map(|length| length.0.div_ceil(tick)).fold(jobs, u64::saturating_add);
+    let ticks: u64 = durations.map(|length| length.0.div_ceil(tick)).fold(jobs, u64::saturating_add);
     if ticks <= SLICES_MAX && ticks.saturating_mul(jobs) <= SCAN_STEPS_MAX {
         Ok(ticks)
     } else {

@@ -1,8 +1,6 @@
 //! The Gantt chart of a run, drawn from its events as they happen.
 //!
-//! What a task did of its work tells when it really began: a worker that turns to another task first loses some time.
-//! With levels, a bar is of one level: where tasks are on levels, what was compared for a start tells which, and a boost
-//! puts all on the highest.
+//! A bar's start is derived from the work done, because a context switch delays the real start. In a multi-level queue each bar belongs to one level. The level is taken from the chosen candidate's score when the task starts, and a priority boost moves all tasks to the highest level.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
@@ -10,40 +8,40 @@ use switchyard_base::order::Sort as _;
 use switchyard_policies::queue::level_of;
 use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
 
-/// A stretch of running.
+/// An interval during which a task runs.
 #[derive(Clone, Copy)]
 pub(super) struct Bar {
     pub task: TaskId,
     pub start: Time,
     pub end: Time,
-    /// 0 is the highest; 0 without levels.
+    /// The queue level. 0 is the highest, and is also used if there are no levels.
     pub level: i64,
 }
 
-/// What is drawn so far.
+/// A Gantt chart under construction.
 pub(super) struct Chart {
-    /// What was left of each task when it was put to run; zero while it does not run.
+    /// Each task's remaining work when it last started, or zero while it is not running.
     remaining: Vec<Duration>,
     bars: Vec<Bar>,
-    /// Which task was put to run, each time.
+    /// The task of each start, in order.
     pub start_order: Vec<TaskId>,
-    /// Each task's time in I/O, and when its last one ends.
+    /// Each task's total time in I/O, and the end of its last I/O.
     pub io: Vec<(Duration, Time)>,
     pub kind: ChartKind,
     /// The level that each task runs on.
     level: Vec<i64>,
-    /// Those that run, since when; not in a plain chart.
+    /// The running tasks and their start times. Empty for `ChartKind::Plain`.
     running: Vec<(TaskId, Time)>,
 }
 
-/// What a chart is of.
+/// The kind of scheduling that a chart shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ChartKind {
     /// One task at a time on each processor.
     Plain,
-    /// The same, with levels.
+    /// One task at a time on each processor, with queue levels.
     Levels,
-    /// Tasks that share a processor: what they did of their work does not tell when they began.
+    /// Processor sharing, where a task's start cannot be derived from its work done.
     Shared,
 }
 
@@ -74,20 +72,20 @@ impl Chart {
     fn stop(&mut self, task: TaskId, end: Time, remaining: Duration) {
         // A task that is preempted during the switch to it has not started.
         let done = std::mem::take(&mut self.remaining[task.index()]).saturating_sub(remaining);
-        let known = self.running.iter().position(|(other, _)| *other == task);
-        let since = known.map(|place| self.running.swap_remove(place).1);
+        let position = self.running.iter().position(|(other, _)| *other == task);
+        let since = position.map(|index| self.running.swap_remove(index).1);
         let start = since.filter(|_| self.kind == ChartKind::Shared).unwrap_or(Time(end.0 - done.0));
         if !done.is_zero() {
             self.bars.push(Bar { task, start, end, level: self.level[task.index()] });
         }
     }
 
-    /// Whatever runs is on the highest level from now on.
+    /// Moves all running tasks to the highest level at time `at`.
     fn boost(&mut self, at: Time) {
         for (task, since) in std::mem::take(&mut self.running) {
-            let left = self.remaining[task.index()].saturating_sub(at.since(since));
-            self.stop(task, at, left);
-            self.remaining[task.index()] = left;
+            let remaining = self.remaining[task.index()].saturating_sub(at.since(since));
+            self.stop(task, at, remaining);
+            self.remaining[task.index()] = remaining;
             self.level[task.index()] = 0;
             self.running.push((task, at));
         }
@@ -98,16 +96,16 @@ impl Chart {
         self.bars.iter().map(|bar| bar.end).max().unwrap_or(Time::ZERO)
     }
 
-    /// The bars in the order of their starts; those of one task on one level that follow each other without a gap are one.
+    /// Returns the bars in order of start time, merging adjacent bars of the same task and level.
     pub fn merged_bars(&self) -> Vec<Bar> {
         let mut bars = self.bars.clone();
         bars.order_by_key(|bar| (bar.start, bar.end, bar.task));
         let mut merged: Vec<Bar> = Vec::new();
         let mut last: Vec<Option<usize>> = vec![None; self.remaining.len()];
         for bar in bars {
-            let before = last[bar.task.index()].map(|place| &mut merged[place]);
-            match before.filter(|before| before.end == bar.start && before.level == bar.level) {
-                Some(before) => before.end = bar.end,
+            let previous = last[bar.task.index()].map(|index| &mut merged[index]);
+            match previous.filter(|previous| previous.end == bar.start && previous.level == bar.level) {
+                Some(previous) => previous.end = bar.end,
                 None => {
                     last[bar.task.index()] = Some(merged.len());
                     merged.push(bar);

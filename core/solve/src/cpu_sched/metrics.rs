@@ -5,7 +5,7 @@ use super::chart::{Bar, Chart};
 use crate::answer::{Answer, numbers};
 use switchyard_base::clock::Time;
 
-/// What is told of each job, in ticks.
+/// The metrics reported for each job. Times are in ticks.
 struct JobMetrics {
     response: f64,
     turnaround: f64,
@@ -14,14 +14,14 @@ struct JobMetrics {
     slowdown: f64,
 }
 
-/// How a case is told.
+/// Options for the format of an answer.
 #[derive(Clone, Copy)]
 pub(super) struct AnswerFormat {
-    /// With the sum of weighted completions.
+    /// Whether to include the sum of weighted completion times.
     pub weighted: bool,
-    /// How many levels there are, when the trace tells them and the case does not ask for waits.
+    /// The number of queue levels, if the trace includes levels. `wait` and `slowdown` are then omitted.
     pub levels: Option<i64>,
-    /// By how much the world's times are longer than the case's.
+    /// The factor by which simulated times exceed the case's times.
     pub time_scale: f64,
 }
 
@@ -40,20 +40,20 @@ pub(super) fn answer(jobs: &[Job], order: &[usize], chart: &Chart, format: Answe
     }
     let ticks = |time: Time| time.as_secs_f64() / format.time_scale;
     let spans = jobs.iter().zip(&first_and_last).zip(io);
-    let figures: Vec<_> = spans.map(|((job, span), io)| metrics_of(job, ticks(span.0), ticks(span.1), io)).collect();
-    let mean = |of: fn(&JobMetrics) -> f64| figures.iter().map(of).sum::<f64>() / figures.len() as f64;
+    let metrics: Vec<_> = spans.map(|((job, span), io)| metrics_of(job, ticks(span.0), ticks(span.1), io)).collect();
+    let mean = |metric: fn(&JobMetrics) -> f64| metrics.iter().map(metric).sum::<f64>() / metrics.len() as f64;
     let row = |bar: &Bar| {
         let id = jobs[order[bar.task.index()]].id.clone();
         let mut row = vec![Answer::Number(ticks(bar.start)), Answer::Number(ticks(bar.end)), Answer::Verbatim(id)];
-        // Programs that tell levels number them from the lowest.
+        // Reference simulators number the levels from the lowest.
         row.extend(format.levels.map(|levels| Answer::Number((levels - 1 - bar.level) as f64)));
         Answer::List(row)
     };
-    let completion = |(job, figures): (&Job, &JobMetrics)| job.weight.given * figures.finish;
-    let sum = format.weighted.then(|| jobs.iter().zip(&figures).map(completion).sum());
+    let completion = |(job, metrics): (&Job, &JobMetrics)| job.weight.given * metrics.finish;
+    let sum = format.weighted.then(|| jobs.iter().zip(&metrics).map(completion).sum());
     let sum = sum.map(|sum| ("sum_weighted_completion", Answer::Number(sum)));
-    let told = |key: &&str| format.levels.is_none() || !["wait", "slowdown"].contains(key);
-    let per_job = |(job, figures): (&Job, &JobMetrics)| per_job(job, figures, told);
+    let is_reported = |key: &&str| format.levels.is_none() || !["wait", "slowdown"].contains(key);
+    let per_job = |(job, metrics): (&Job, &JobMetrics)| per_job(job, metrics, is_reported);
     let avg = [
         ("response", mean(|job| job.response)),
         ("turnaround", mean(|job| job.turnaround)),
@@ -62,8 +62,8 @@ pub(super) fn answer(jobs: &[Job], order: &[usize], chart: &Chart, format: Answe
     ];
     let end = first_and_last.iter().map(|(_, last)| *last).max().unwrap_or(Time::ZERO);
     let mut fields = vec![
-        ("per_job", Answer::List(jobs.iter().zip(&figures).map(per_job).collect())),
-        ("avg", numbers(avg.into_iter().filter(|(key, _)| told(key)))),
+        ("per_job", Answer::List(jobs.iter().zip(&metrics).map(per_job).collect())),
+        ("avg", numbers(avg.into_iter().filter(|(key, _)| is_reported(key)))),
         ("trace", Answer::List(bars.iter().map(row).collect())),
         ("makespan", Answer::Number(ticks(end))),
     ];
@@ -71,33 +71,33 @@ pub(super) fn answer(jobs: &[Job], order: &[usize], chart: &Chart, format: Answe
     Answer::Record(fields)
 }
 
-/// `first` and `last`: when it first ran and when it was done, in ticks; `io`: its time in I/O, which is no wait.
-fn metrics_of(job: &Job, first: f64, last: f64, io: f64) -> JobMetrics {
+/// Computes a job's metrics from its first start, its finish and its time in I/O, all in ticks. I/O does not count as waiting.
+fn metrics_of(job: &Job, first_start: f64, finish: f64, io: f64) -> JobMetrics {
     let arrival = job.arrival.as_secs_f64();
     let length = job.length.as_secs_f64();
-    let turnaround = last - arrival;
+    let turnaround = finish - arrival;
     JobMetrics {
-        response: first - arrival,
+        response: first_start - arrival,
         turnaround,
         wait: (turnaround - length - io).max(0.0),
-        finish: last,
+        finish,
         slowdown: turnaround / length,
     }
 }
 
-fn per_job(job: &Job, figures: &JobMetrics, told: impl Fn(&&str) -> bool) -> Answer {
+fn per_job(job: &Job, metrics: &JobMetrics, is_reported: impl Fn(&&str) -> bool) -> Answer {
     let fields = [
-        ("response", figures.response),
-        ("turnaround", figures.turnaround),
-        ("wait", figures.wait),
-        ("finish", figures.finish),
-        ("slowdown", figures.slowdown),
+        ("response", metrics.response),
+        ("turnaround", metrics.turnaround),
+        ("wait", metrics.wait),
+        ("finish", metrics.finish),
+        ("slowdown", metrics.slowdown),
     ];
-    let fields = fields.into_iter().filter(|(key, _)| told(key)).map(|(key, value)| (key, Answer::Number(value)));
+    let fields = fields.into_iter().filter(|(key, _)| is_reported(key)).map(|(key, value)| (key, Answer::Number(value)));
     let id = ("id", Answer::Verbatim(job.id.clone()));
-    let due = job.deadline.map(|deadline| {
-        let late = figures.finish - deadline.as_secs_f64();
-        [("lateness", Answer::Number(late)), ("missed", Answer::Verbatim((late > 0.0).into()))]
+    let deadline_fields = job.deadline.map(|deadline| {
+        let lateness = metrics.finish - deadline.as_secs_f64();
+        [("lateness", Answer::Number(lateness)), ("missed", Answer::Verbatim((lateness > 0.0).into()))]
     });
-    Answer::Record(std::iter::once(id).chain(fields).chain(due.into_iter().flatten()).collect())
+    Answer::Record(std::iter::once(id).chain(fields).chain(deadline_fields.into_iter().flatten()).collect())
 }

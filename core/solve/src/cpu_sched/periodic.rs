@@ -1,8 +1,6 @@
-//! Periodic tasks: each releases a job every period, from its offset on, until the horizon. What is asked is when each
-//! job runs, and whether it meets its deadline.
+//! Exercises on periodic tasks. Each task releases a job every period, from its offset until the horizon. The answer shows when each job runs and whether it meets its deadline.
 //!
-//! Jobs past their deadlines run on. Of jobs that are released at the same moment, the one of the task that released its
-//! last job earlier comes first, and at the start the lower task: the order in which SimSo's tasks wake up.
+//! Jobs keep running past their deadlines. Simultaneous releases are ordered by each task's previous release, and initially by task index. Tasks in the SimSo simulator wake up in the same order.
 
 use super::bounds::check_slices;
 use super::chart::{Bar, Chart};
@@ -23,6 +21,7 @@ const RELEASED_ONCE: &str = "each entry of `jobs` is released only once; to repe
 
 struct Task {
     period: Duration,
+    /// The worst-case execution time.
     wcet: Duration,
     deadline: Duration,
     offset: Time,
@@ -31,12 +30,12 @@ struct Task {
 #[derive(Clone, Copy)]
 struct Job {
     task: usize,
-    /// Counted from 1 for each task.
+    /// The job's number within its task, starting at 1.
     number: u32,
     release: Time,
 }
 
-/// `tasks` and `params.horizon` → `trace_start_end_task_job`, `jobs`.
+/// Computes `trace_start_end_task_job` and `jobs` from `tasks` and `params.horizon`.
 pub(super) fn solve(case: &JsonInput, policy: &QueuePolicy, context_switch: Duration) -> Result<Answer, Problem> {
     if !["edf", "rate_monotonic", "least_laxity"].contains(&policy.key()) {
         return Err(
@@ -44,7 +43,7 @@ pub(super) fn solve(case: &JsonInput, policy: &QueuePolicy, context_switch: Dura
         );
     }
     let params = case.object_or_empty("params")?;
-    // It follows from the tasks, and exercises quote it.
+    // Exercises quote the utilisation, but it follows from the tasks.
     params.mark_read(&["utilisation"]);
     let horizon = params.field("horizon", "a number of ticks above 0")?;
     let horizon = Time(read_positive_ticks(&horizon)?.0);
@@ -92,43 +91,43 @@ fn read_task(task: &JsonInput) -> Result<Task, Problem> {
     Ok(Task { period, wcet, deadline, offset: Time(offset.0) })
 }
 
-/// The jobs that are released before the horizon, in the order in which they are; `None` when there are too many.
+/// Returns the jobs released before `horizon` in release order, or `None` if there are too many.
 fn releases(tasks: &[Task], horizon: Time) -> Option<Vec<Job>> {
-    // What is told of a release: when it is, and the how-manieth of all it was when it was foreseen.
-    let mut foreseen: BinaryHeap<_> =
-        tasks.iter().enumerate().map(|(place, task)| Reverse((task.offset, place, place, 1))).collect();
+    // Each entry is (release time, insertion order, task index, job number).
+    let mut upcoming: BinaryHeap<_> =
+        tasks.iter().enumerate().map(|(index, task)| Reverse((task.offset, index, index, 1))).collect();
     let mut jobs = Vec::new();
-    while let Some(Reverse((release, _, task, number))) = foreseen.pop().filter(|next| next.0.0 < horizon) {
+    while let Some(Reverse((release, _, task, number))) = upcoming.pop().filter(|next| next.0.0 < horizon) {
         if jobs.len() == JOBS_MAX {
             return None;
         }
         jobs.push(Job { task, number, release });
-        foreseen.push(Reverse((release + tasks[task].period, tasks.len() + jobs.len(), task, number + 1)));
+        upcoming.push(Reverse((release + tasks[task].period, tasks.len() + jobs.len(), task, number + 1)));
     }
     Some(jobs)
 }
 
-/// What happens after the horizon, where nothing more is released, is not told.
+/// Builds the answer. Execution after `horizon`, when releases have stopped, is omitted.
 fn answer(tasks: &[Task], jobs: &[Job], bars: &[Bar], horizon: Time) -> Answer {
     let mut finishes = vec![Time::ZERO; jobs.len()];
     for bar in bars {
         let finish = &mut finishes[bar.task.index()];
         *finish = bar.end.max(*finish);
     }
-    let whole = |number: usize| Answer::Number(number as f64);
+    let integer = |number: usize| Answer::Number(number as f64);
     let row = |bar: &Bar| {
         let job = jobs[bar.task.index()];
         let end = bar.end.min(horizon);
-        Answer::List(vec![time_answer(bar.start), time_answer(end), whole(job.task), whole(job.number as usize)])
+        Answer::List(vec![time_answer(bar.start), time_answer(end), integer(job.task), integer(job.number as usize)])
     };
-    let told = |place: &usize| {
-        let job = jobs[*place];
+    let job_record = |index: &usize| {
+        let job = jobs[*index];
         let deadline = job.release + tasks[job.task].deadline;
-        let finish = Some(finishes[*place]).filter(|finish| *finish <= horizon);
+        let finish = Some(finishes[*index]).filter(|finish| *finish <= horizon);
         let or_null = |time: Option<Time>| time.map_or(Answer::Null, time_answer);
         Answer::Record(vec![
-            ("task", whole(job.task)),
-            ("job", whole(job.number as usize)),
+            ("task", integer(job.task)),
+            ("job", integer(job.number as usize)),
             ("release", time_answer(job.release)),
             ("deadline", time_answer(deadline)),
             ("finish", or_null(finish)),
@@ -137,9 +136,9 @@ fn answer(tasks: &[Task], jobs: &[Job], bars: &[Bar], horizon: Time) -> Answer {
         ])
     };
     let mut order: Vec<usize> = (0..jobs.len()).collect();
-    order.order_by_key(|place| (jobs[*place].task, jobs[*place].number));
+    order.order_by_key(|index| (jobs[*index].task, jobs[*index].number));
     Answer::Record(vec![
         ("trace_start_end_task_job", Answer::List(bars.iter().filter(|bar| bar.start < horizon).map(row).collect())),
-        ("jobs", Answer::List(order.iter().map(told).collect())),
+        ("jobs", Answer::List(order.iter().map(job_record).collect())),
     ])
 }

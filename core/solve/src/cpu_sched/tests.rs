@@ -1,4 +1,4 @@
-//! The world beside the leaves' own model of one worker, on random jobs.
+//! Compares the full simulator with the queue policies' single-worker test model, on random jobs.
 
 // `cfg(test)` does not cross crates, and a feature for this one file would compile every crate above `policies` twice.
 #[path = "../../../policies/src/queue/one_worker.rs"]
@@ -14,14 +14,14 @@ use switchyard_policies::queue::{EnqueueReason, Item, QueueDiscipline, QueuePoli
 use switchyard_scenario::{Binding, Io, Scenario, Source, TaskSpec};
 use switchyard_world::world::World;
 
-/// Times in microseconds.
+/// A random job. Times are in microseconds.
 #[derive(Clone, Debug)]
 struct Job {
     arrival: u64,
     work: u64,
     priority: i32,
     weight: u32,
-    /// After so much work, for so long; 0 for never.
+    /// The work between I/O operations (0 for no I/O), and the length of each operation.
     io: (u64, u64),
 }
 
@@ -49,7 +49,7 @@ fn jobs(rng: &mut Rng, with_io: bool) -> Vec<Job> {
     jobs
 }
 
-/// The bars of the world.
+/// Returns the `(task, start, end)` intervals that the full simulator produces.
 fn world(policy: &str, binding: Binding, jobs: &[Job]) -> Vec<(TaskId, u64, u64)> {
     let task = |job: &Job| TaskSpec {
         weight: Some(job.weight),
@@ -66,7 +66,7 @@ fn world(policy: &str, binding: Binding, jobs: &[Job]) -> Vec<(TaskId, u64, u64)
     chart.merged_bars().iter().map(|bar| (bar.task, bar.start.0, bar.end.0)).collect()
 }
 
-/// The bars of the model.
+/// Returns the `(task, start, end)` intervals that the single-worker model produces.
 fn model(policy: &str, jobs: &[Job]) -> Vec<(TaskId, u64, u64)> {
     let item = |(id, job): (usize, &Job)| Item {
         weight: job.weight,
@@ -107,7 +107,7 @@ const POLICIES: &[&str] = &[
     r#"{"cfs": {"sched_latency": "6us", "min_granularity": "1us"}}"#,
 ];
 
-/// What only early binding has, or does to the letter.
+/// Policies that are supported, or exact, only with early binding (queues at the workers).
 const EARLY: &[&str] = &[
     r#"{"least_laxity": {"tick": "1us"}}"#,
     r#"{"least_laxity": {"tick": "2us", "hysteresis": "3us"}}"#,
@@ -117,7 +117,7 @@ const EARLY: &[&str] = &[
     r#"{"mlfq": {"num_queues": 5, "quantum": "1us", "boost": "11us", "stay": true}}"#,
 ];
 
-/// A lottery with enough recorded draws.
+/// Returns a lottery policy with enough recorded draws.
 fn lottery(rng: &mut Rng) -> String {
     let draws: Vec<_> = (0..150).map(|_| rng.below(1_000).to_string()).collect();
     format!(r#"{{"lottery": {{"quantum": "2us", "draws": [{}]}}}}"#, draws.join(", "))
@@ -136,7 +136,7 @@ fn the_world_and_a_model_of_one_worker_agree() {
 }
 
 #[test]
-fn one_worker_runs_the_same_whichever_queue_the_tasks_wait_in() {
+fn early_and_late_binding_agree_on_one_worker() {
     let mut rng = Rng::stream(2, "jobs");
     for round in 0..200 {
         let jobs = jobs(&mut rng, round % 2 == 1);

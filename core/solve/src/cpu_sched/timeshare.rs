@@ -1,5 +1,4 @@
-//! Time-sharing disciplines in a case: their parameters, tickets and weights, I/O, and what is
-//! reported of a lottery.
+//! Reads the parameters, tickets, weights and I/O of time-sharing exercises, and builds the answer for lottery scheduling.
 
 use super::chart::Chart;
 use super::{Job, one_or_many, read_positive_ticks, read_ticks, time_answer, with_params};
@@ -11,13 +10,13 @@ use switchyard_base::policy::{ParamKind, Value};
 use switchyard_policies::queue::QueuePolicy;
 use switchyard_scenario::Io;
 
-/// Weights and tickets lie between 1 and this, as in scenarios.
+/// The maximum weight or number of tickets, as in scenarios. The minimum is 1.
 const SHARE_MAX: i64 = 1_000_000;
 
 /// The largest whole number that JSON holds exactly.
 const DRAW_MAX: i64 = 1 << 53;
 
-/// The policy whose parameters are not spelt as in scenarios; `None` for any other.
+/// Reads a policy whose parameters are written differently in exercises and scenarios. Returns `None` for any other policy.
 pub(super) fn read_timeshare_policy(key: &str, params: &JsonInput) -> Result<Option<QueuePolicy>, Problem> {
     let new = || QueuePolicy::new(key).expect("the table has it");
     Ok(Some(match key {
@@ -44,33 +43,33 @@ fn quantum(params: &JsonInput) -> Result<Value, Problem> {
     read_positive_ticks(&params.field("quantum", "a number of ticks above 0")?).map(Value::Duration)
 }
 
-/// The parameter under the name that cases give it, or under that of scenarios.
-fn aliased_param<'a>(params: &JsonInput<'a>, name: &str, plain: &str) -> Result<Option<JsonInput<'a>>, Problem> {
-    params.optional(name)?.map_or_else(|| params.optional(plain), |given| Ok(Some(given)))
+/// Looks a parameter up by its `name` in exercises, and then by `scenario_name`.
+fn aliased_param<'a>(params: &JsonInput<'a>, name: &str, scenario_name: &str) -> Result<Option<JsonInput<'a>>, Problem> {
+    params.optional(name)?.map_or_else(|| params.optional(scenario_name), |input| Ok(Some(input)))
 }
 
 fn mlfq(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Problem> {
-    let ParamKind::Integer { max: most, .. } = policy.keyed_values().param("num_queues").kind else {
+    let ParamKind::Integer { max: max_levels, .. } = policy.keyed_values().param("num_queues").kind else {
         unreachable!("levels are a number")
     };
-    let required = |name: &str, plain: &str, expected: &str| match aliased_param(params, name, plain)? {
-        Some(given) => Ok(given),
+    let required = |name: &str, scenario_name: &str, expected: &str| match aliased_param(params, name, scenario_name)? {
+        Some(input) => Ok(input),
         None => Err(params.problem_at(name, format!("missing: expected {expected}"))),
     };
-    let levels = required("levels", "num_queues", "the number of levels")?.as_integer(1, most)?;
+    let levels = required("levels", "num_queues", "the number of levels")?.as_integer(1, max_levels)?;
     let quanta = required("quantum_per_level_high_to_low", "quantum", "a list of lengths, the highest level first")?;
     let quanta = per_level(&quanta, levels)?.iter().map(read_positive_ticks).collect::<Result<Vec<_>, _>>()?;
     let slices =
         required("allotment_slices_per_level_high_to_low", "allotment", "a list of slices, the highest level first")?;
     let slices = per_level(&slices, levels)?;
-    // No job sinks from the lowest level, so what it allots does not matter.
-    let least = |place: usize| i64::from(place + 1 < levels as usize);
-    let allotment = slices.iter().enumerate().map(|(place, given)| Ok(given.as_integer(least(place), 65_535)?.max(1)));
+    // No job is demoted from the lowest level, so its allotment does not matter.
+    let min_allotment = |index: usize| i64::from(index + 1 < levels as usize);
+    let allotment = slices.iter().enumerate().map(|(index, input)| Ok(input.as_integer(min_allotment(index), 65_535)?.max(1)));
     let boost =
-        aliased_param(params, "boost_period", "boost")?.map_or(Ok(Duration::ZERO), |given| read_ticks(&given))?;
+        aliased_param(params, "boost_period", "boost")?.map_or(Ok(Duration::ZERO), |input| read_ticks(&input))?;
     let flag =
-        |name, plain| aliased_param(params, name, plain)?.map_or(Ok(false), |given| given.as_flag()).map(Value::Flag);
-    let known = vec![
+        |name, scenario_name| aliased_param(params, name, scenario_name)?.map_or(Ok(false), |input| input.as_flag()).map(Value::Flag);
+    let values = vec![
         ("num_queues", Value::Integer(levels)),
         ("quantum", Value::Durations(quanta)),
         ("allotment", Value::Integers(allotment.collect::<Result<_, Problem>>()?)),
@@ -78,35 +77,35 @@ fn mlfq(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Problem>
         ("stay", flag("io_resets_allotment", "stay")?),
         ("iobump", flag("io_return_to_front", "iobump")?),
     ];
-    with_params(policy, known, params)
+    with_params(policy, values, params)
 }
 
-/// One entry for all levels, or as many as there are.
-fn per_level<'a>(given: &JsonInput<'a>, levels: i64) -> Result<Vec<JsonInput<'a>>, Problem> {
-    let list = one_or_many(given)?;
-    if !given.value().is_array() || list.len() == levels as usize {
+/// Reads either a single value for all levels, or a list with one entry per level.
+fn per_level<'a>(input: &JsonInput<'a>, levels: i64) -> Result<Vec<JsonInput<'a>>, Problem> {
+    let list = one_or_many(input)?;
+    if !input.value().is_array() || list.len() == levels as usize {
         Ok(list)
     } else {
-        Err(given.problem(format!("expected {levels} entries, one a level, not {}", list.len())))
+        Err(input.problem(format!("expected {levels} entries, one a level, not {}", list.len())))
     }
 }
 
-/// The quantum is a number, or words such as `1 at every level` or `2^i at level i`.
+/// Reads the parameters of `feedback`. The quantum is a number, or text such as `1 at every level` or `2^i at level i`.
 fn feedback(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Problem> {
-    // The book's description in words.
+    // `rule` only holds the textbook's description in prose.
     params.mark_read(&["rule"]);
-    let given = params.field("quantum", "a number of ticks, or words such as \"2^i at level i\"")?;
-    let (quantum, mut growth) = match given.value().as_str() {
-        None => (read_positive_ticks(&given)?, 1),
+    let input = params.field("quantum", "a number of ticks, or words such as \"2^i at level i\"")?;
+    let (quantum, mut growth) = match input.value().as_str() {
+        None => (read_positive_ticks(&input)?, 1),
         Some(text) => parse_quantum(text).ok_or_else(|| {
-            given.problem(format!(
+            input.problem(format!(
                 "expected a number of ticks, or words such as \"1 at every level\" or \"2^i at level i\", not {}",
                 quote_truncated(text)
             ))
         })?,
     };
-    if let Some(given) = params.optional("growth")? {
-        growth = given.as_integer(1, 16)?;
+    if let Some(input) = params.optional("growth")? {
+        growth = input.as_integer(1, 16)?;
     }
     if let Some(levels) = aliased_param(params, "levels", "num_queues")? {
         let levels = Value::Integer(levels.as_integer(1, 64)?);
@@ -119,7 +118,7 @@ fn with_growth(policy: QueuePolicy, quantum: Duration, growth: i64) -> QueuePoli
     policy.with("quantum", Value::Duration(quantum)).with("growth", Value::Integer(growth))
 }
 
-/// `q`, `b^i` or `q*b^i`, and whatever else is said behind it: the first quantum, and how many times as long the next is.
+/// Parses `q`, `b^i` or `q*b^i`, ignoring trailing text. Returns the first quantum and the growth factor per level.
 fn parse_quantum(text: &str) -> Option<(Duration, i64)> {
     let numbers = |text: &str| {
         let numbers = text.split(|c: char| !c.is_ascii_digit() && c != '.').filter(|word| !word.is_empty());
@@ -134,8 +133,8 @@ fn parse_quantum(text: &str) -> Option<(Duration, i64)> {
         [first, base] => (first, base),
         _ => return None,
     };
-    let whole = base == base.trunc() && (1.0..=16.0).contains(&base);
-    whole.then_some((ticks(first)?, base as i64))
+    let is_valid_growth = base == base.trunc() && (1.0..=16.0).contains(&base);
+    is_valid_growth.then_some((ticks(first)?, base as i64))
 }
 
 fn lottery(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Problem> {
@@ -146,7 +145,7 @@ fn lottery(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Probl
     Ok(policy)
 }
 
-/// A job's tickets or weight, for the disciplines that go by them.
+/// Reads a job's tickets or weight, if `policy` uses them.
 pub(super) fn read_share(job: &JsonInput, policy: &QueuePolicy) -> Result<Option<u32>, Problem> {
     let key = match policy.key() {
         "lottery" | "stride" => "tickets",
@@ -157,10 +156,10 @@ pub(super) fn read_share(job: &JsonInput, policy: &QueuePolicy) -> Result<Option
 }
 
 /// Reads the I/O of every job.
-pub(super) fn read_io(params: &JsonInput, given: &[JsonInput], jobs: &mut [Job]) -> Result<(), Problem> {
+pub(super) fn read_io(params: &JsonInput, inputs: &[JsonInput], jobs: &mut [Job]) -> Result<(), Problem> {
     params.mark_read(&["io_time"]);
-    for (job, given) in jobs.iter_mut().zip(given) {
-        let every = given.optional("io_every")?.map_or(Ok(Duration::ZERO), |every| read_ticks(&every))?;
+    for (job, input) in jobs.iter_mut().zip(inputs) {
+        let every = input.optional("io_every")?.map_or(Ok(Duration::ZERO), |every| read_ticks(&every))?;
         if !every.is_zero() {
             let length = read_ticks(&params.field("io_time", "a number of ticks from 0 up")?)?;
             job.io = Some(Io { every, length });
@@ -169,7 +168,7 @@ pub(super) fn read_io(params: &JsonInput, given: &[JsonInput], jobs: &mut [Job])
     Ok(())
 }
 
-/// How long a job keeps the processor: in a lottery, whole quanta.
+/// Returns how long a job occupies the processor. A lottery rounds up to whole quanta.
 pub(super) fn held_time(policy: &QueuePolicy, length: Duration) -> Duration {
     match policy.key() {
         "lottery" => {
@@ -180,8 +179,7 @@ pub(super) fn held_time(policy: &QueuePolicy, length: Duration) -> Duration {
     }
 }
 
-/// By how much the world's times are longer than the case's. Jobs that share a processor end between ticks, and more
-/// so the more there are: they are given a thousand times as many.
+/// Returns the factor by which simulated times exceed the case's times. Under processor sharing, jobs finish between clock ticks, increasingly so with more jobs, so the resolution is raised a thousandfold if the times still fit.
 pub(super) fn time_scale(policy: &QueuePolicy, jobs: &[Job]) -> u64 {
     const TIME_SCALE: u64 = 1_000;
     let last = jobs.iter().map(|job| job.arrival.0).max().unwrap_or(0);
@@ -190,15 +188,15 @@ pub(super) fn time_scale(policy: &QueuePolicy, jobs: &[Job]) -> u64 {
     if fits { TIME_SCALE } else { 1 }
 }
 
-/// `winner_sequence`, `finish`.
+/// Builds the answer with `winner_sequence` and `finish`.
 pub(super) fn lottery_answer(jobs: &[Job], order: &[usize], chart: &Chart) -> Answer {
-    let id = |place: usize| Answer::Verbatim(jobs[place].id.clone());
+    let id = |index: usize| Answer::Verbatim(jobs[index].id.clone());
     let winners = chart.start_order.iter().map(|task| id(order[task.index()])).collect();
     let mut finish = vec![Answer::Number(0.0); jobs.len()];
     for bar in chart.merged_bars() {
         finish[order[bar.task.index()]] = time_answer(bar.end);
     }
     let finish = finish.into_iter().enumerate();
-    let finish = finish.map(|(place, finish)| Answer::Record(vec![("id", id(place)), ("finish", finish)]));
+    let finish = finish.map(|(index, finish)| Answer::Record(vec![("id", id(index)), ("finish", finish)]));
     Answer::Record(vec![("winner_sequence", Answer::List(winners)), ("finish", Answer::List(finish.collect()))])
 }

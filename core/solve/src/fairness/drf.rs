@@ -1,6 +1,4 @@
-//! Dominant resource fairness, one task after the other, exactly; and beside it what two other ideas of fairness would
-//! allot if tasks could be cut (Ghodsi et al. 2011, section 5): the same sum of shares for all (asset fairness), and
-//! competitive equilibrium from equal incomes, which maximises the product of what users get.
+//! Dominant resource fairness (DRF), computed task by task in exact arithmetic. For comparison it also computes two allocations for divisible ("fluid") tasks from Ghodsi et al. 2011, section 5: asset fairness, which equalises the users' sums of shares, and competitive equilibrium from equal incomes, which maximises the product of their allocations.
 
 use super::weights;
 use crate::Problem;
@@ -11,25 +9,23 @@ use num_traits::{CheckedAdd, CheckedDiv, CheckedMul, Zero};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// The most users, and the most resources.
+/// The maximum number of users.
 const USERS_MAX: usize = 1_000;
 const RESOURCES_MAX: usize = 100;
-/// The most tasks that are started.
+/// The maximum number of tasks started.
 const PICKS_MAX: usize = 100_000;
 
 struct Users {
     capacity: Vec<Fraction>,
     demands: Vec<Vec<Fraction>>,
     weights: Vec<Fraction>,
-    /// By how much the dominant share of each grows with each task.
+    /// The increase in each user's dominant share per task.
     steps: Vec<Fraction>,
 }
 
-/// `capacity`, `demands`, `weights` → `tasks`, `dominant_shares`, `used`, `schedule_ties_lowest_index`, `first_20_picks`
-/// and, without weights, `schedule_in_paper_B_first` for two users and the tasks of the fluid ideas.
+/// Computes `tasks`, `dominant_shares`, `used`, `schedule_ties_lowest_index` and `first_20_picks` from `capacity`, `demands` and `weights`. An unweighted case also gets the fluid allocations and, with two users, `schedule_in_paper_B_first`.
 ///
-/// The user with the smallest dominant share over its weight starts its next task. A user whose next task does not fit is
-/// out, and the others go on.
+/// The user with the smallest dominant share per weight starts its next task. A user whose next task does not fit drops out, and the others continue.
 pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let users = read(case)?;
     let weighted = case.optional("weights")?.is_some();
@@ -41,7 +37,7 @@ pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         let used = tasks.iter().zip(&users.demands).map(|(tasks, demand)| demand[resource] * tasks);
         used.fold(Fraction::zero(), |sum, used| sum + used)
     });
-    // Cases with weights have these as text, those without as numbers where they are whole.
+    // Weighted cases report usage as text. Unweighted cases report integers as numbers.
     let used =
         used.map(|used| if weighted || !used.is_integer() { text(&used) } else { Answer::Number(to_f64(&used)) });
     let mut fields = vec![
@@ -69,7 +65,7 @@ fn order(picks: &[usize]) -> Answer {
     Answer::List(picks.iter().map(|pick| Answer::Number(*pick as f64)).collect())
 }
 
-/// Nothing where the numbers have too many digits, or nothing bounds the tasks.
+/// Formats a fluid allocation. `None`, which means overflow or an unbounded allocation, becomes `null`.
 fn fluid(tasks: Option<Vec<Fraction>>) -> Answer {
     tasks.map_or(Answer::Null, |tasks| Answer::List(tasks.iter().map(text).collect()))
 }
@@ -106,23 +102,23 @@ fn read(case: &JsonInput) -> Result<Users, Problem> {
 }
 
 impl Users {
-    /// Who starts a task, one after the other; `rank` says who goes first on ties.
+    /// Runs progressive filling and returns the user of each started task. The lowest `rank` wins ties.
     fn fill(&self, case: &JsonInput, rank: impl Fn(usize) -> usize) -> Result<Vec<usize>, Problem> {
         let overflow = || case.problem("the numbers of this case have too many digits together");
-        let mut left = self.capacity.clone();
+        let mut remaining = self.capacity.clone();
         let next = |user: usize, share: Fraction| Reverse((share, rank(user), user));
         let mut waiting: BinaryHeap<_> = (0..self.demands.len()).map(|user| next(user, Fraction::zero())).collect();
         let mut picks = Vec::new();
         while let Some(Reverse((share, _, user))) = waiting.pop() {
             let demand = &self.demands[user];
-            if demand.iter().zip(&left).any(|(demand, left)| demand > left) {
+            if demand.iter().zip(&remaining).any(|(demand, remaining)| demand > remaining) {
                 continue;
             }
             if picks.len() == PICKS_MAX {
                 return Err(case.problem(format!("more than {PICKS_MAX} tasks fit: expected larger demands")));
             }
-            for (left, demand) in left.iter_mut().zip(demand) {
-                *left = left.checked_add(&-demand).ok_or_else(overflow)?;
+            for (remaining, demand) in remaining.iter_mut().zip(demand) {
+                *remaining = remaining.checked_add(&-demand).ok_or_else(overflow)?;
             }
             picks.push(user);
             let share = share.checked_add(&(self.steps[user] / self.weights[user])).ok_or_else(overflow)?;
@@ -131,7 +127,7 @@ impl Users {
         Ok(picks)
     }
 
-    /// As many tasks, in fractions, as fit when the shares of all resources sum up to the same for all users.
+    /// Returns each user's fractional number of tasks under asset fairness: as many as fit while all users have the same sum of resource shares.
     fn equal_assets(&self) -> Option<Vec<Fraction>> {
         let assets = self.demands.iter().map(|demand| {
             let shares = demand.iter().zip(&self.capacity).filter(|(demand, _)| !demand.is_zero());
@@ -144,18 +140,18 @@ impl Users {
             let needs = tasks.iter().zip(&self.demands).map(|(tasks, demand)| tasks.checked_mul(&demand[resource]));
             let need = needs.into_iter().try_fold(Fraction::zero(), |sum, need| sum.checked_add(&need?))?;
             if !need.is_zero() {
-                let most = capacity.checked_div(&need)?;
-                scale = Some(scale.map_or(most, |scale| scale.min(most)));
+                let max_scale = capacity.checked_div(&need)?;
+                scale = Some(scale.map_or(max_scale, |scale| scale.min(max_scale)));
             }
         }
         let scale = scale?;
         tasks.iter().map(|tasks| tasks.checked_mul(&scale)).collect()
     }
 
-    /// For two users: the tasks, in fractions, whose product is the largest. That is where one resource alone would have
-    /// it, if the others allow that, or else at a corner where two resources are used up.
+    /// Returns the fractional task counts of two users that maximise their product. The maximum is either the optimum for a single resource, if that is feasible, or a corner where two resources are exhausted.
     fn equal_incomes(&self) -> Option<Vec<Fraction>> {
         let [a, b] = &self.demands[..] else { return None };
+        // Each resource constrains the task counts `x` and `y` by `a * x + b * y <= c`.
         let lines: Vec<_> = (0..self.capacity.len()).map(|r| (a[r], b[r], self.capacity[r])).collect();
         let mut best: Option<(Fraction, [Fraction; 2])> = None;
         let mut consider = |x: Fraction, y: Fraction| {
@@ -167,17 +163,17 @@ impl Users {
                 return;
             }
             if let Some(product) = x.checked_mul(&y)
-                && best.as_ref().is_none_or(|(most, _)| product > *most)
+                && best.as_ref().is_none_or(|(best_product, _)| product > *best_product)
             {
                 best = Some((product, [x, y]));
             }
         };
         let half = Fraction::new(1, 2);
-        for (place, (a, b, c)) in lines.iter().enumerate() {
+        for (index, (a, b, c)) in lines.iter().enumerate() {
             if !a.is_zero() && !b.is_zero() {
                 consider(c / a * half, c / b * half);
             }
-            for (d, e, f) in &lines[..place] {
+            for (d, e, f) in &lines[..index] {
                 let corner = (|| {
                     let minor = |p: &Fraction, q: &Fraction, r: &Fraction, s: &Fraction| {
                         p.checked_mul(q)?.checked_add(&-r.checked_mul(s)?)

@@ -1,4 +1,4 @@
-//! Stride scheduling by hand: who runs next, from the strides or the tickets. The discipline itself decides.
+//! Stride scheduling exercises: the order in which clients run, given their strides or tickets. The simulator's `stride` queue makes the decisions.
 
 use crate::Problem;
 use crate::answer::Answer;
@@ -8,26 +8,25 @@ use switchyard_base::ids::{Resources, TaskId, TenantId};
 use switchyard_base::policy::Value;
 use switchyard_policies::queue::{EnqueueReason, Item, QueuePolicy, RemainingWork};
 
-/// A letter for each.
+/// The maximum number of clients. Each is named by one letter.
 const CLIENTS_MAX: usize = 26;
 
-/// Below its square root, a whole number of tickets has any stride exactly.
+/// The constant that is divided by tickets to get a stride. Every stride below its square root results exactly from some integer number of tickets.
 const BIG: i64 = 4_000_000_000;
 const STRIDE_MAX: i64 = 60_000;
 
-/// The most that are picked.
+/// The maximum number of scheduling decisions.
 const PICKS_MAX: i64 = 100_000;
 
-/// `strides`, or `tickets` and `big` (10000) → `strides`, `order`, `passes_after`. It goes on until all passes are
-/// equal again, or for `picks`.
+/// Computes `strides`, `order` and `passes_after` from either `strides`, or `tickets` and `big` (default 10000). Makes `picks` decisions if that is set, and otherwise runs until all pass values are equal again.
 pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let strides = read_strides(case)?;
     let picks = case.optional("picks")?.map_or(Ok(None), |picks| picks.as_integer(1, PICKS_MAX).map(Some))?;
     let policy = QueuePolicy::new("stride").expect("the table has it");
     let policy = policy.with("big", Value::Integer(BIG)).with("quantum", Value::Duration(QUANTUM));
     let mut queue = policy.build();
-    for (place, stride) in strides.iter().enumerate() {
-        queue.enqueue(Time::ZERO, client(place, *stride), EnqueueReason::Arrived);
+    for (index, stride) in strides.iter().enumerate() {
+        queue.enqueue(Time::ZERO, client(index, *stride), EnqueueReason::Arrived);
     }
     let mut order = String::new();
     let mut passes = vec![0; strides.len()];
@@ -39,10 +38,10 @@ pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
             return Err(case.problem(message));
         }
         let Some(item) = queue.dequeue(Time::ZERO) else { break };
-        let ran = Item { done: item.done + QUANTUM, ..item };
+        let after_slice = Item { done: item.done + QUANTUM, ..item };
         order.push(char::from(b'A' + item.task.0 as u8));
-        passes[item.task.index()] = queue.key(Time::ZERO, &ran);
-        queue.enqueue(Time::ZERO, ran, EnqueueReason::Expired);
+        passes[item.task.index()] = queue.key(Time::ZERO, &after_slice);
+        queue.enqueue(Time::ZERO, after_slice, EnqueueReason::Expired);
     }
     let numbers = |list: &[i64]| Answer::List(list.iter().map(|number| Answer::Number(*number as f64)).collect());
     Ok(Answer::Record(vec![
@@ -56,16 +55,16 @@ const QUANTUM: Duration = Duration(1);
 
 fn read_strides(case: &JsonInput) -> Result<Vec<i64>, Problem> {
     let tickets = case.optional("tickets")?;
-    let given = match &tickets {
+    let inputs = match &tickets {
         Some(tickets) => tickets.items()?,
         None => case.list("strides")?,
     };
-    if given.is_empty() || given.len() > CLIENTS_MAX {
+    if inputs.is_empty() || inputs.len() > CLIENTS_MAX {
         let path = if tickets.is_some() { "tickets" } else { "strides" };
-        return Err(case.problem_at(path, format!("expected 1 to {CLIENTS_MAX} entries, not {}", given.len())));
+        return Err(case.problem_at(path, format!("expected 1 to {CLIENTS_MAX} entries, not {}", inputs.len())));
     }
     if tickets.is_none() {
-        return given.iter().map(|stride| stride.as_integer(1, STRIDE_MAX)).collect();
+        return inputs.iter().map(|stride| stride.as_integer(1, STRIDE_MAX)).collect();
     }
     let big = case.optional("big")?.map_or(Ok(10_000), |big| big.as_integer(1, 1_000_000_000_000))?;
     let stride = |tickets: &JsonInput| {
@@ -76,13 +75,13 @@ fn read_strides(case: &JsonInput) -> Result<Vec<i64>, Problem> {
             Err(tickets.problem(format!("its stride would be {stride}: expected at most {STRIDE_MAX}")))
         }
     };
-    given.iter().map(stride).collect()
+    inputs.iter().map(stride).collect()
 }
 
-/// A client that always wants to run, with as many tickets as give it this stride.
-fn client(place: usize, stride: i64) -> Item {
+/// Returns an always-runnable client whose tickets give it `stride`.
+fn client(index: usize, stride: i64) -> Item {
     Item {
-        task: TaskId(place as u32),
+        task: TaskId(index as u32),
         arrival: Time::ZERO,
         queued: Time::ZERO,
         work: Duration::LONGEST,

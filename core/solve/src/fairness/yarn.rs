@@ -1,9 +1,6 @@
-//! Hadoop's `ComputeFairShares`: whole shares, each between a minimum and a maximum, in proportion to weights.
+//! Hadoop's `ComputeFairShares`: integer shares in proportion to weights, each between a minimum and a maximum.
 //!
-//! The share of a queue is weight × r, cut to a whole number and held between its minimum and its maximum, and r is
-//! searched for until the shares sum up to the total: doubled from 1 until they reach it, then halved in between at most
-//! 25 times. When no r meets the total, as for 10 over three equal queues, the shares are those of the smallest r found
-//! that passes it. A queue without weight gets its minimum, one whose maximum is 0 nothing, and both stand aside.
+//! A queue's share is weight × r, truncated and clamped to its minimum and maximum. The ratio r is doubled from 1 until the shares reach the total, and then bisected at most 25 times. If no r gives exactly the total, as for 10 over three equal queues, the smallest r found that exceeds it is used. A queue with weight 0 gets its minimum, a queue with maximum 0 gets nothing, and both are excluded from the search.
 
 use super::USERS_MAX;
 use crate::Problem;
@@ -11,7 +8,7 @@ use crate::answer::Answer;
 use crate::json_input::JsonInput;
 
 const ITERATIONS: usize = 25;
-/// Hadoop counts in 64 bits; so far a double tells whole numbers apart.
+/// The maximum amount. Hadoop uses 64-bit integers; amounts up to this limit are exact in an `f64`.
 const AMOUNT_MAX: i64 = 1_000_000_000_000;
 
 struct Queue {
@@ -21,7 +18,7 @@ struct Queue {
 }
 
 impl Queue {
-    /// What it gets whatever the others get; `None` for one that takes its part.
+    /// Returns the queue's share if it is independent of the other queues.
     fn fixed(&self) -> Option<i64> {
         if self.max == 0 {
             Some(0)
@@ -33,12 +30,12 @@ impl Queue {
     }
 
     fn share(&self, ratio: f64) -> i64 {
-        // In the order of the original: the minimum gives way to the maximum.
+        // As in Hadoop, the maximum takes precedence over the minimum.
         (self.weight * ratio).max(self.min as f64).min(self.max as f64) as i64
     }
 }
 
-/// `total`, `queues` with `min`, `max` (null for none) and `weight` → `shares`.
+/// Computes `shares` from `total` and `queues`. Each queue has `min`, `max` (null for none) and `weight`.
 pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let total = case.integer("total", 0, AMOUNT_MAX)?;
     let queues = case.list("queues")?;
@@ -47,8 +44,8 @@ pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     }
     let queues = queues.iter().map(read).collect::<Result<Vec<_>, _>>()?;
     let fixed: i64 = queues.iter().filter_map(Queue::fixed).sum();
-    let taking: Vec<&Queue> = queues.iter().filter(|queue| queue.fixed().is_none()).collect();
-    let ratio = ratio(&taking, (total - fixed).max(0));
+    let competing: Vec<&Queue> = queues.iter().filter(|queue| queue.fixed().is_none()).collect();
+    let ratio = ratio(&competing, (total - fixed).max(0));
     let shares = queues.iter().map(|queue| queue.fixed().unwrap_or_else(|| queue.share(ratio)));
     let shares = shares.map(|share| Answer::Number(share as f64)).collect();
     Ok(Answer::Record(vec![("shares", Answer::List(shares))]))
@@ -66,11 +63,11 @@ fn read(queue: &JsonInput) -> Result<Queue, Problem> {
 }
 
 fn ratio(queues: &[&Queue], total: i64) -> f64 {
-    let most = queues.iter().map(|queue| queue.max).fold(0, i64::saturating_add);
-    let total = total.min(most);
+    let max_total = queues.iter().map(|queue| queue.max).fold(0, i64::saturating_add);
+    let total = total.min(max_total);
     let used = |ratio: f64| queues.iter().map(|queue| queue.share(ratio)).fold(0, i64::saturating_add);
     let mut right = 1.0;
-    // The smallest weight that is not 0 grows past any maximum.
+    // Doubling eventually takes any queue with a non-zero weight to its maximum.
     while used(right) < total && right < f64::MAX {
         right *= 2.0;
     }

@@ -1,4 +1,4 @@
-//! The horizontal autoscaler: how many pods the metrics ask for.
+//! Exercises on the horizontal pod autoscaler: the desired number of replicas for given metrics.
 
 use super::{expect_record, read, to_problem};
 use crate::Problem;
@@ -8,9 +8,12 @@ use switchyard_algorithms::kube::hpa::{self, Measured, Tolerance, Usage};
 
 const AMOUNT_MAX: i64 = 1 << 53;
 
-/// `metric`, `current_replicas` and, by the metric: `target_percent` and `pods`; `target` and `values`, one for each pod
-/// (null for a pod without metrics); `target`, `values` and `ready_replicas`, or `target` and `values` for values that
-/// belong to no pod, which are added → how many pods there should be.
+/// Computes the desired number of pods from `metric` and `current_replicas`. The other inputs depend on the metric:
+///
+/// - `cpu utilization`: `target_percent` and `pods`.
+/// - `pods value`: `target` and `values`, one per pod (null for a pod without metrics).
+/// - `object value`: `target`, `ready_replicas` and `values`, which are summed.
+/// - `per-pod value`: `target` and `values`, which are summed.
 pub(crate) fn hpa(case: &JsonInput) -> Result<Answer, Problem> {
     let metric = case.field("metric", "a text")?;
     let current = count(case, "current_replicas")?;
@@ -22,11 +25,11 @@ pub(crate) fn hpa(case: &JsonInput) -> Result<Answer, Problem> {
             hpa::by_utilization(current, target, &pods, tolerance).map_err(|invalid| to_problem(case, &invalid))?
         }
         "pods value" => {
-            let value = |given: &JsonInput| {
-                if given.value().is_null() {
+            let value = |input: &JsonInput| {
+                if input.value().is_null() {
                     Ok(Usage::Ready(None))
                 } else {
-                    Ok(Usage::Ready(Some(given.as_integer(0, AMOUNT_MAX)?)))
+                    Ok(Usage::Ready(Some(input.as_integer(0, AMOUNT_MAX)?)))
                 }
             };
             let values = case.list("values")?.iter().map(value).collect::<Result<Vec<_>, _>>()?;
@@ -40,7 +43,7 @@ pub(crate) fn hpa(case: &JsonInput) -> Result<Answer, Problem> {
     Ok(expect_record(Answer::Number(f64::from(desired))))
 }
 
-fn read_measured(given: &JsonInput) -> Result<Measured, Problem> {
+fn read_measured(input: &JsonInput) -> Result<Measured, Problem> {
     #[derive(Clone, Copy)]
     enum State {
         Ready,
@@ -60,9 +63,9 @@ fn read_measured(given: &JsonInput) -> Result<Measured, Problem> {
         ("terminating", State::Ignored),
         ("ignored", State::Ignored),
     ];
-    let request = given.integer("request", 0, AMOUNT_MAX)?;
-    let usage = given.optional("usage")?.map(|usage| usage.as_integer(0, AMOUNT_MAX)).transpose()?;
-    let usage = match read::choice(&given.field("state", "a text")?, &states)? {
+    let request = input.integer("request", 0, AMOUNT_MAX)?;
+    let usage = input.optional("usage")?.map(|usage| usage.as_integer(0, AMOUNT_MAX)).transpose()?;
+    let usage = match read::choice(&input.field("state", "a text")?, &states)? {
         State::Ready => Usage::Ready(usage),
         State::Unready => Usage::Unready,
         State::Ignored => Usage::Ignored,
@@ -90,9 +93,9 @@ fn sum(case: &JsonInput) -> Result<u64, Problem> {
 }
 
 fn tolerance(case: &JsonInput) -> Result<Tolerance, Problem> {
-    let Some(given) = case.optional("tolerance")? else { return Ok(Tolerance::default()) };
-    match given.as_number()? {
-        both if (0.0..1.0).contains(&both) => Ok(Tolerance { up: both, down: both }),
-        _ => Err(given.mismatch("a number from 0 up to 1")),
+    let Some(input) = case.optional("tolerance")? else { return Ok(Tolerance::default()) };
+    match input.as_number()? {
+        tolerance if (0.0..1.0).contains(&tolerance) => Ok(Tolerance { up: tolerance, down: tolerance }),
+        _ => Err(input.mismatch("a number from 0 up to 1")),
     }
 }

@@ -8,41 +8,43 @@ use super::{numbers, rows};
 use switchyard_algorithms::optimize::Budget;
 use switchyard_algorithms::optimize::generalized_assignment::search;
 
-/// The most agents and jobs.
+/// The limit on the total cost or profit that an assignment could reach.
+const TOTAL_VALUE_MAX: u128 = 1 << 50;
+
+/// The maximum number of agents.
 const AGENTS_MAX: i64 = 100;
 const JOBS_MAX: i64 = 400;
 
-/// `agents`, `jobs` (how many), `profit_or_cost`, `consumption` (lists by agent), `capacity` → `optimum_min`,
-/// `optimum_max`: the least cost and the most profit; `null` when the jobs do not fit.
+/// Computes `optimum_min` (the minimum cost) and `optimum_max` (the maximum profit), which are `null` if the jobs do not fit. The inputs are the counts `agents` and `jobs`, `profit_or_cost` and `consumption` (one list per agent), and `capacity`.
 pub(in super::super) fn generalized_assignment(case: &JsonInput) -> Result<Answer, Problem> {
     let agents = case.integer("agents", 1, AGENTS_MAX)? as usize;
     let jobs = case.integer("jobs", 0, JOBS_MAX)? as usize;
-    let worth = rows(case, "profit_or_cost", agents, jobs)?;
+    let values = rows(case, "profit_or_cost", agents, jobs)?;
     let load = rows(case, "consumption", agents, jobs)?;
     let capacity = numbers(case, "capacity", AGENTS_MAX as usize)?;
     if capacity.len() != agents {
         return Err(case.problem_at("capacity", format!("expected {agents} numbers, not {}", capacity.len())));
     }
-    let money = AmountUnit::of(worth.iter().flatten());
-    let size = AmountUnit::of(load.iter().flatten().chain(&capacity));
-    let worth = worth.iter().map(|row| money.read_all(row)).collect::<Result<Vec<_>, Problem>>()?;
-    let load = load.iter().map(|row| size.read_all(row)).collect::<Result<Vec<_>, Problem>>()?;
-    let capacity = size.read_all(&capacity)?;
-    let most = worth.iter().flatten().copied().max().unwrap_or(0);
-    if u128::from(most) * (jobs as u128 + 1) > 1 << 50 {
+    let value_unit = AmountUnit::of(values.iter().flatten());
+    let size_unit = AmountUnit::of(load.iter().flatten().chain(&capacity));
+    let values = values.iter().map(|row| value_unit.read_all(row)).collect::<Result<Vec<_>, Problem>>()?;
+    let load = load.iter().map(|row| size_unit.read_all(row)).collect::<Result<Vec<_>, Problem>>()?;
+    let capacity = size_unit.read_all(&capacity)?;
+    let max_value = values.iter().flatten().copied().max().unwrap_or(0);
+    if u128::from(max_value) * (jobs as u128 + 1) > TOTAL_VALUE_MAX {
         return Err(case.problem_at("profit_or_cost", "these numbers are too large"));
     }
-    let cost = |turn: &dyn Fn(u64) -> u64| -> Vec<Vec<i64>> {
-        worth.iter().map(|row| row.iter().map(|&it| turn(it) as i64).collect()).collect()
+    let cost = |transform: &dyn Fn(u64) -> u64| -> Vec<Vec<i64>> {
+        values.iter().map(|row| row.iter().map(|&value| transform(value) as i64).collect()).collect()
     };
-    // Both ways in the time of one.
+    // The two searches each get half of the budget.
     let budget = Budget(Budget::SECONDS.0 / 2);
     let best = |costs: &[Vec<i64>]| match search(costs, &load, &capacity, budget) {
         found if found.proved => Ok(found.best.map(|best| best.value)),
         _ => Err(super::gave_up(case)),
     };
-    let least = best(&cost(&|it| it))?;
-    let greatest = best(&cost(&|it| most - it))?.map(|value| (most * jobs as u64) as i64 - value);
-    let show = |value: Option<i64>| value.map_or(Answer::Null, |value| money.to_answer(value as f64));
-    Ok(Answer::Record(vec![("optimum_min", show(least)), ("optimum_max", show(greatest))]))
+    let min_cost = best(&cost(&|value| value))?;
+    let max_profit = best(&cost(&|value| max_value - value))?.map(|value| (max_value * jobs as u64) as i64 - value);
+    let to_answer = |value: Option<i64>| value.map_or(Answer::Null, |value| value_unit.to_answer(value as f64));
+    Ok(Answer::Record(vec![("optimum_min", to_answer(min_cost)), ("optimum_max", to_answer(max_profit))]))
 }

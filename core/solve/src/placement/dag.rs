@@ -1,4 +1,4 @@
-//! Graphs: tasks that need each other's data, services that need each other to run.
+//! Exercises on dependency graphs: HEFT scheduling of tasks, and the start order of services.
 
 use super::super::Problem;
 use super::super::answer::Answer;
@@ -11,22 +11,24 @@ use switchyard_algorithms::optimize::heft::{Dag, Slot};
 use switchyard_algorithms::optimize::start_order::{Cycle, start_order as order};
 use switchyard_base::order::Gather as _;
 
-/// The most edges of a case.
+/// The maximum sum of all times, which leaves headroom in 64 bits.
+const TOTAL_TIME_MAX: u128 = 1 << 60;
+
+/// The maximum number of edges in a case.
 const EDGES_MAX: usize = 100_000;
 
-/// What can be asked of a service before one that needs it starts.
+/// The conditions that a service can require of a dependency before it starts.
 const CONDITIONS: [&str; 3] = ["service_started", "service_healthy", "service_completed_successfully"];
 
-/// `computation` (by task and processor), `edges` (from, to, data; tasks count from 1) → `rank_u`, `order`,
-/// `schedule` (task: start, finish, processor), `makespan`.
+/// Schedules tasks by Heterogeneous Earliest Finish Time. The inputs are `computation` (times by task and processor) and `edges` (`[from, to, data]`, with tasks numbered from 1). The outputs are `rank_u`, `order`, `schedule` (each task's start, finish and processor) and `makespan`.
 pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
     let computation = list(case, "computation", ITEMS_MAX)?;
     let times = computation.iter().map(read_row).collect::<Result<Vec<_>, _>>()?;
     let processors = times.first().map_or(0, Vec::len);
-    for (row, given) in times.iter().zip(&computation) {
+    for (row, input) in times.iter().zip(&computation) {
         if row.is_empty() || row.len() > DIMENSION_MAX || row.len() != processors {
             let expected = processors.clamp(1, DIMENSION_MAX);
-            return Err(given.problem(format!("expected {expected} numbers, one a processor, not {}", row.len())));
+            return Err(input.problem(format!("expected {expected} numbers, one a processor, not {}", row.len())));
         }
     }
     let edges = list(case, "edges", EDGES_MAX)?;
@@ -37,7 +39,7 @@ pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
     let data = data.collect::<Result<Vec<_>, Problem>>()?;
     let longest = time.iter().map(|row| u128::from(row.iter().copied().max().unwrap_or(0))).sum::<u128>();
     let longest = longest + data.iter().map(|(_, _, data)| u128::from(*data)).sum::<u128>();
-    if longest > 1 << 60 {
+    if longest > TOTAL_TIME_MAX {
         return Err(case.problem("all these times together are too long"));
     }
     let dag = Dag::new(time, &data).map_err(|Cycle(tasks)| {
@@ -45,31 +47,30 @@ pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
         case.problem_at("edges", format!("a cycle, these tasks need each other: {}", format_cycle(&tasks)))
     })?;
     let schedule = dag.heft();
-    let shown = |amount: u64| unit.to_answer(amount as f64);
-    let slot = |slot: &Slot| json!([shown(slot.start), shown(slot.finish), slot.processor]);
-    let slots = schedule.slots.iter().enumerate().map(|(task, place)| ((task + 1).to_string(), slot(place)));
+    let to_answer = |amount: u64| unit.to_answer(amount as f64);
+    let slot_json = |slot: &Slot| json!([to_answer(slot.start), to_answer(slot.finish), slot.processor]);
+    let slots = schedule.slots.iter().enumerate().map(|(task, scheduled)| ((task + 1).to_string(), slot_json(scheduled)));
     let order: Vec<usize> = schedule.order.iter().map(|task| task + 1).collect();
     Ok(Answer::Record(vec![
         ("rank_u", Answer::List(dag.upward_ranks().into_iter().map(|rank| unit.to_answer(rank)).collect())),
         ("order", super::indices(&order)),
         ("schedule", Answer::Verbatim(slots.gather::<Map<_, _>>().into())),
-        ("makespan", shown(schedule.makespan())),
+        ("makespan", to_answer(schedule.makespan())),
     ]))
 }
 
-/// From, to, counted from 0, and the data.
+/// Reads an edge as zero-based source and target tasks and the amount of data.
 fn edge_parts<'a>(edge: &JsonInput<'a>, tasks: usize) -> Result<(usize, usize, JsonInput<'a>), Problem> {
     let parts = edge.items()?;
     let [from, to, data] = &parts[..] else { return Err(edge.mismatch("[from, to, data]")) };
-    let task = |given: &JsonInput| match tasks {
-        0 => Err(given.problem("there are no tasks")),
-        tasks => Ok(given.as_integer(1, tasks as i64)? as usize - 1),
+    let task = |input: &JsonInput| match tasks {
+        0 => Err(input.problem("there are no tasks")),
+        tasks => Ok(input.as_integer(1, tasks as i64)? as usize - 1),
     };
     Ok((task(from)?, task(to)?, data.clone()))
 }
 
-/// `services`, `depends_on` (service → list), `conditions` (service → service → condition) → `start_waves`,
-/// `lexicographic_topological_order`. A cycle is an error that names it.
+/// Computes `start_waves` and `lexicographic_topological_order` from `services`, `depends_on` (service → list) and `conditions` (service → service → condition). A dependency cycle is reported as an error that lists its services.
 pub(in super::super) fn start_order(case: &JsonInput) -> Result<Answer, Problem> {
     let services = list(case, "services", ITEMS_MAX)?;
     let mut names = BTreeMap::new();
@@ -78,24 +79,24 @@ pub(in super::super) fn start_order(case: &JsonInput) -> Result<Answer, Problem>
             return Err(service.problem(format!("there are two services {}", quote_truncated(service.as_text()?))));
         }
     }
-    // In the order of their names, so that ties go by name.
-    for (place, (_, number)) in names.iter_mut().enumerate() {
-        *number = place;
+    // Number the services alphabetically, so that ties are broken by name.
+    for (index, (_, number)) in names.iter_mut().enumerate() {
+        *number = index;
     }
-    let known = |given: &JsonInput, name: &str| {
-        names.get(name).copied().ok_or_else(|| given.problem(format!("there is no service {}", quote_truncated(name))))
+    let index_of = |input: &JsonInput, name: &str| {
+        names.get(name).copied().ok_or_else(|| input.problem(format!("there is no service {}", quote_truncated(name))))
     };
     let mut needs = vec![Vec::new(); names.len()];
     for (name, needed) in fields(case, "depends_on")? {
-        let service = known(&needed, &name)?;
+        let service = index_of(&needed, &name)?;
         for needed in needed.items()? {
-            needs[service].push(known(&needed, needed.as_text()?)?);
+            needs[service].push(index_of(&needed, needed.as_text()?)?);
         }
     }
     for (name, conditions) in fields(case, "conditions")? {
-        let service = known(&conditions, &name)?;
+        let service = index_of(&conditions, &name)?;
         for (needed, condition) in conditions.fields()? {
-            if !needs[service].contains(&known(&condition, &needed)?) {
+            if !needs[service].contains(&index_of(&condition, &needed)?) {
                 let message = format!("{} does not depend on {}", quote_truncated(&name), quote_truncated(&needed));
                 return Err(condition.problem(message));
             }
@@ -109,12 +110,12 @@ pub(in super::super) fn start_order(case: &JsonInput) -> Result<Answer, Problem>
         let services: Vec<_> = services.iter().map(|&service| names[service].to_owned()).collect();
         case.problem_at("depends_on", format!("a cycle, these services need each other: {}", format_cycle(&services)))
     })?;
-    let named = |services: &[usize]| {
+    let name_list = |services: &[usize]| {
         Answer::List(services.iter().map(|&service| Answer::Text(names[service].to_owned())).collect())
     };
     Ok(Answer::Record(vec![
-        ("start_waves", Answer::List(found.waves.iter().map(|wave| named(wave)).collect())),
-        ("lexicographic_topological_order", named(&found.order)),
+        ("start_waves", Answer::List(found.waves.iter().map(|wave| name_list(wave)).collect())),
+        ("lexicographic_topological_order", name_list(&found.order)),
     ]))
 }
 
@@ -122,7 +123,7 @@ fn fields<'a>(case: &JsonInput<'a>, key: &str) -> Result<Vec<(String, JsonInput<
     case.field(key, "an object")?.fields()
 }
 
-/// `a → b → a`.
+/// Formats a cycle as `a → b → a`.
 fn format_cycle(names: &[String]) -> String {
     const SHOWN_MAX: usize = 20;
     let first = names.first().map_or("", |name| name);

@@ -6,7 +6,7 @@ use super::super::json_input::JsonInput;
 use super::amount::AmountUnit;
 use switchyard_algorithms::optimize::{Budget, knapsack as search};
 
-/// `capacity`, `weights`, `profits` → `optimum`, `selection`: 1 for every item that is taken, else 0.
+/// Computes `optimum` and `selection` (1 for each chosen item, else 0) from `capacity`, `weights` and `profits`.
 pub(in super::super) fn knapsack(case: &JsonInput) -> Result<Answer, Problem> {
     let capacity = case.field("capacity", "a number")?;
     let weights = super::numbers(case, "weights", super::ITEMS_MAX)?;
@@ -15,11 +15,11 @@ pub(in super::super) fn knapsack(case: &JsonInput) -> Result<Answer, Problem> {
         let message = format!("expected as many as there are weights, {}, not {}", weights.len(), profits.len());
         return Err(case.problem_at("profits", message));
     }
-    let size = AmountUnit::of(weights.iter().chain([&capacity]));
-    let worth = AmountUnit::of(&profits);
+    let weight_unit = AmountUnit::of(weights.iter().chain([&capacity]));
+    let profit_unit = AmountUnit::of(&profits);
     let found =
-        search::knapsack(size.read(&capacity)?, &size.read_all(&weights)?, &worth.read_all(&profits)?, Budget::SECONDS);
+        search::knapsack(weight_unit.read(&capacity)?, &weight_unit.read_all(&weights)?, &profit_unit.read_all(&profits)?, Budget::SECONDS);
     let best = found.optimum().ok_or_else(|| super::gave_up(case))?;
     let selection = best.answer.iter().map(|&taken| super::integer(usize::from(taken))).collect();
-    Ok(Answer::Record(vec![("optimum", worth.to_answer(best.value as f64)), ("selection", Answer::List(selection))]))
+    Ok(Answer::Record(vec![("optimum", profit_unit.to_answer(best.value as f64)), ("selection", Answer::List(selection))]))
 }

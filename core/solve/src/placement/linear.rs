@@ -7,11 +7,9 @@ use super::{DIMENSION_MAX, list, rows};
 use serde_json::Value;
 use switchyard_algorithms::optimize::linear::{self, Illconditioned, Program, Relation, Row, Sense};
 
-/// `sense` (`max` or `min`), `c`, `A_ub`, `b_ub` → `optimum` (a number, `unbounded` or `infeasible`), `x` (null
-/// when there is no optimum).
+/// Solves the linear program given by `sense` (`max` or `min`), `c`, `A_ub` and `b_ub`. The outputs are `optimum` (a number, `unbounded` or `infeasible`) and `x` (null if there is no optimum).
 ///
-/// `bounds` may be `x>=0`, as without it, or a list of `[low, high]`, null for none, one pair for each variable or
-/// one for all. `A_eq` and `b_eq` may add equalities.
+/// `bounds` is `x>=0` (the default), one `[low, high]` pair for all variables, or a list with a pair for each. Null means unbounded. `A_eq` and `b_eq` may add equalities.
 pub(in super::super) fn linear_program(case: &JsonInput) -> Result<Answer, Problem> {
     let sense = case.field("sense", "max or min")?;
     let sense = match sense.as_text()? {
@@ -26,31 +24,31 @@ pub(in super::super) fn linear_program(case: &JsonInput) -> Result<Answer, Probl
     }
     let bounds = bounds(case, objective.len())?;
     let program = Program { sense, objective, rows: constraints, bounds };
-    let unlike = |Illconditioned| case.problem("the numbers of this program are too unlike to be computed with");
-    let none = Answer::Verbatim(Value::Null);
-    let (optimum, x) = match linear::solve(&program).map_err(unlike)? {
+    let ill_conditioned = |Illconditioned| case.problem("the numbers of this program are too unlike to be computed with");
+    let null = Answer::Verbatim(Value::Null);
+    let (optimum, x) = match linear::solve(&program).map_err(ill_conditioned)? {
         linear::Answer::Optimal { value, x } => {
             (Answer::Number(value), Answer::List(x.into_iter().map(Answer::Number).collect()))
         }
-        linear::Answer::Unbounded => (Answer::Text("unbounded".into()), none),
-        linear::Answer::Infeasible => (Answer::Text("infeasible".into()), none),
+        linear::Answer::Unbounded => (Answer::Text("unbounded".into()), null),
+        linear::Answer::Infeasible => (Answer::Text("infeasible".into()), null),
     };
     Ok(Answer::Record(vec![("optimum", optimum), ("x", x)]))
 }
 
-fn numbers(given: &[JsonInput]) -> Result<Vec<f64>, Problem> {
-    given.iter().map(JsonInput::as_number).collect()
+fn numbers(input: &[JsonInput]) -> Result<Vec<f64>, Problem> {
+    input.iter().map(JsonInput::as_number).collect()
 }
 
 fn constraints(
     case: &JsonInput,
-    left: &str,
-    right: &str,
+    matrix_key: &str,
+    limits_key: &str,
     relation: Relation,
     variables: usize,
 ) -> Result<Vec<Row>, Problem> {
-    let limits = numbers(&list(case, right, DIMENSION_MAX)?)?;
-    let rows = rows(case, left, limits.len(), variables)?;
+    let limits = numbers(&list(case, limits_key, DIMENSION_MAX)?)?;
+    let rows = rows(case, matrix_key, limits.len(), variables)?;
     let rows = rows.iter().zip(limits);
     rows.map(|(row, limit)| Ok(Row { coefficients: numbers(row)?, relation, limit })).collect()
 }
@@ -76,10 +74,10 @@ fn bounds(case: &JsonInput, variables: usize) -> Result<Vec<(f64, f64)>, Problem
     }
 }
 
-/// `[low, high]`, null for none.
-fn pair(given: &JsonInput) -> Result<(f64, f64), Problem> {
-    let ends = given.items()?;
-    let [low, high] = &ends[..] else { return Err(given.mismatch("[low, high]")) };
-    let end = |end: &JsonInput, none: f64| if end.value().is_null() { Ok(none) } else { end.as_number() };
+/// Reads `[low, high]`, where null means unbounded.
+fn pair(input: &JsonInput) -> Result<(f64, f64), Problem> {
+    let ends = input.items()?;
+    let [low, high] = &ends[..] else { return Err(input.mismatch("[low, high]")) };
+    let end = |end: &JsonInput, unbounded: f64| if end.value().is_null() { Ok(unbounded) } else { end.as_number() };
     Ok((end(low, f64::NEG_INFINITY)?, end(high, f64::INFINITY)?))
 }

@@ -10,17 +10,17 @@ use switchyard_algorithms::optimize::fit::{Fit, Order, bins, pack};
 use switchyard_algorithms::optimize::min_cost::{self, Node};
 use switchyard_algorithms::optimize::{Budget, bin_packing, vector_packing};
 
-/// The most resources of an item.
+/// The maximum number of resources per item.
 const RESOURCES_MAX: usize = 8;
 
-/// `capacity`, `items` → `optimum` (the fewest bins found), `proved`, `heuristics`.
+/// Computes `optimum` (the fewest bins found), `proved` and `heuristics` from `capacity` and `items`.
 pub(in super::super) fn bin_packing_1d(case: &JsonInput) -> Result<Answer, Problem> {
     let capacity = case.field("capacity", "a number")?;
-    let given = numbers(case, "items", ITEMS_MAX)?;
-    let unit = AmountUnit::of(given.iter().chain([&capacity]));
+    let inputs = numbers(case, "items", ITEMS_MAX)?;
+    let unit = AmountUnit::of(inputs.iter().chain([&capacity]));
     let capacity = unit.read(&capacity)?;
-    let items = unit.read_all(&given)?;
-    let found = bin_packing::search(capacity, &items, Budget::SECONDS).map_err(|item| too_large(&given[item]))?;
+    let items = unit.read_all(&inputs)?;
+    let found = bin_packing::search(capacity, &items, Budget::SECONDS).map_err(|item| too_large(&inputs[item]))?;
     let best = found.best.as_ref().ok_or_else(|| super::gave_up(case))?;
     let items: Vec<Vec<u64>> = items.into_iter().map(|item| vec![item]).collect();
     Ok(Answer::Record(vec![
@@ -44,20 +44,20 @@ pub(in super::super) fn bin_packing_1d(case: &JsonInput) -> Result<Answer, Probl
     ]))
 }
 
-/// `capacity`, `items` (lists of as many numbers) → `optimum`, `assignment` (the bin of each item), `heuristics`.
+/// Computes `optimum`, `assignment` (each item's bin) and `heuristics` from `capacity` and `items`, which have one number per resource.
 pub(in super::super) fn vector_bin_packing(case: &JsonInput) -> Result<Answer, Problem> {
     let capacity = numbers(case, "capacity", RESOURCES_MAX)?;
     if capacity.is_empty() {
         return Err(case.problem_at("capacity", "expected at least one number"));
     }
-    let given = list(case, "items", ITEMS_MAX)?;
-    let demands = given.iter().map(read_row).collect::<Result<Vec<_>, _>>()?;
-    for (item, given) in demands.iter().zip(&given) {
+    let inputs = list(case, "items", ITEMS_MAX)?;
+    let demands = inputs.iter().map(read_row).collect::<Result<Vec<_>, _>>()?;
+    for (item, input) in demands.iter().zip(&inputs) {
         if item.len() != capacity.len() {
-            return Err(given.problem(format!("expected {} numbers, not {}", capacity.len(), item.len())));
+            return Err(input.problem(format!("expected {} numbers, not {}", capacity.len(), item.len())));
         }
     }
-    // Each resource in its own unit: cpu may be in decimals when memory is not.
+    // Each resource has its own unit: CPU may have decimals while memory does not.
     let unit =
         |resource: usize| AmountUnit::of(demands.iter().map(|item| &item[resource]).chain([&capacity[resource]]));
     let units: Vec<AmountUnit> = (0..capacity.len()).map(unit).collect();
@@ -66,7 +66,7 @@ pub(in super::super) fn vector_bin_packing(case: &JsonInput) -> Result<Answer, P
     };
     let capacity = read(&capacity)?;
     let items = demands.iter().map(|item| read(item)).collect::<Result<Vec<_>, _>>()?;
-    let found = vector_packing::search(&capacity, &items, Budget::SECONDS).map_err(|item| too_large(&given[item]))?;
+    let found = vector_packing::search(&capacity, &items, Budget::SECONDS).map_err(|item| too_large(&inputs[item]))?;
     let best = found.optimum().ok_or_else(|| super::gave_up(case))?;
     Ok(Answer::Record(vec![
         ("optimum", Answer::Number(best.value as f64)),
@@ -87,7 +87,7 @@ pub(in super::super) fn vector_bin_packing(case: &JsonInput) -> Result<Answer, P
     ]))
 }
 
-/// How many bins each rule needs.
+/// Returns the number of bins that each heuristic needs.
 fn heuristics(items: &[Vec<u64>], capacity: &[u64], rules: &[(&'static str, Fit, Order)]) -> Answer {
     let needed = |&(_, fit, order): &(_, Fit, Order)| {
         integer(bins(&pack(items, capacity, fit, order).expect("items that are too large were found before")))
@@ -99,25 +99,24 @@ fn too_large(item: &JsonInput) -> Problem {
     item.problem("this item is larger than a bin")
 }
 
-/// `nodes` (`cpu`, `mem`, `cost`), `items` (`cpu`, `mem`), `anti_affinity_pairs` → `min_cost`, `feasible`,
-/// `assignment` (the node of each item). The cost and the assignment are null when it cannot be done.
+/// Computes `min_cost`, `feasible` and `assignment` (each item's node) from `nodes` (`cpu`, `mem`, `cost`), `items` (`cpu`, `mem`) and `anti_affinity_pairs`. The cost and the assignment are null if the case is infeasible.
 pub(in super::super) fn heterogeneous_min_cost(case: &JsonInput) -> Result<Answer, Problem> {
-    let given_nodes = list(case, "nodes", min_cost::NODES_MAX)?;
-    let given_items = list(case, "items", min_cost::ITEMS_MAX)?;
-    let mut capacities = vec![Vec::new(); given_nodes.len()];
-    let mut items = vec![Vec::new(); given_items.len()];
+    let node_inputs = list(case, "nodes", min_cost::NODES_MAX)?;
+    let item_inputs = list(case, "items", min_cost::ITEMS_MAX)?;
+    let mut capacities = vec![Vec::new(); node_inputs.len()];
+    let mut items = vec![Vec::new(); item_inputs.len()];
     for resource in ["cpu", "mem"] {
-        let have = column(&given_nodes, resource)?;
-        let take = column(&given_items, resource)?;
-        let unit = AmountUnit::of(have.iter().chain(&take));
-        for (capacity, have) in capacities.iter_mut().zip(&have) {
-            capacity.push(unit.read(have)?);
+        let available = column(&node_inputs, resource)?;
+        let requested = column(&item_inputs, resource)?;
+        let unit = AmountUnit::of(available.iter().chain(&requested));
+        for (capacity, available) in capacities.iter_mut().zip(&available) {
+            capacity.push(unit.read(available)?);
         }
-        for (item, take) in items.iter_mut().zip(&take) {
-            item.push(unit.read(take)?);
+        for (item, requested) in items.iter_mut().zip(&requested) {
+            item.push(unit.read(requested)?);
         }
     }
-    let costs = column(&given_nodes, "cost")?;
+    let costs = column(&node_inputs, "cost")?;
     let unit = AmountUnit::of(&costs);
     let nodes = capacities.into_iter().zip(&costs);
     let nodes = nodes.map(|(capacity, cost)| Ok(Node { capacity, cost: unit.read(cost)? }));
@@ -137,18 +136,18 @@ pub(in super::super) fn heterogeneous_min_cost(case: &JsonInput) -> Result<Answe
     ]))
 }
 
-/// One field of each.
-fn column<'a>(of: &[JsonInput<'a>], key: &str) -> Result<Vec<JsonInput<'a>>, Problem> {
-    of.iter().map(|thing| thing.field(key, "a number")).collect()
+/// Returns the field `key` of each object.
+fn column<'a>(objects: &[JsonInput<'a>], key: &str) -> Result<Vec<JsonInput<'a>>, Problem> {
+    objects.iter().map(|object| object.field(key, "a number")).collect()
 }
 
-/// Two items that may not share a node.
+/// Reads a pair of items that must not share a node.
 fn read_anti_affinity(pair: &JsonInput, items: usize) -> Result<(usize, usize), Problem> {
     let ends = pair.items()?;
     let [a, b] = &ends[..] else { return Err(pair.mismatch("two items")) };
-    let item = |given: &JsonInput| match items {
-        0 => Err(given.problem("there are no items")),
-        items => Ok(given.as_integer(0, items as i64 - 1)? as usize),
+    let item = |input: &JsonInput| match items {
+        0 => Err(input.problem("there are no items")),
+        items => Ok(input.as_integer(0, items as i64 - 1)? as usize),
     };
     let (a, b) = (item(a)?, item(b)?);
     if a == b { Err(pair.problem("an item cannot be apart from itself")) } else { Ok((a, b)) }

@@ -8,10 +8,13 @@ use super::{DIMENSION_MAX, ITEMS_MAX, list};
 use switchyard_algorithms::optimize::Budget;
 use switchyard_algorithms::optimize::job_shop::{Operation, solve};
 
-/// The most operations of all jobs.
+/// The maximum sum of all times, which leaves headroom in 64 bits.
+const TOTAL_TIME_MAX: u128 = 1 << 60;
+
+/// The maximum total number of operations in all jobs.
 const OPERATIONS_MAX: usize = 2_000;
 
-/// `machines` (how many), `jobs` (lists of `[machine, time]`) → `optimum` (the best makespan found), `proved`.
+/// Computes `optimum` (the best makespan found) and `proved` from the count `machines` and `jobs` (lists of `[machine, time]`).
 pub(in super::super) fn job_shop(case: &JsonInput) -> Result<Answer, Problem> {
     let machines = case.integer("machines", 1, DIMENSION_MAX as i64)? as usize;
     let jobs = list(case, "jobs", ITEMS_MAX)?;
@@ -31,7 +34,7 @@ pub(in super::super) fn job_shop(case: &JsonInput) -> Result<Answer, Problem> {
         Ok(Operation { machine: *machine, time })
     };
     let jobs = jobs.iter().map(|job| job.iter().map(&mut read).collect()).collect::<Result<Vec<_>, Problem>>()?;
-    if total > 1 << 60 {
+    if total > TOTAL_TIME_MAX {
         return Err(case.problem_at("jobs", "all these times together are too long"));
     }
     let found = solve(machines, &jobs, Budget::SECONDS);

@@ -1,4 +1,4 @@
-//! `multi_paxos/vectors`.
+//! The exercise `multi_paxos/vectors`: one Multi-Paxos server starts in the state `given` and handles the events in `when`.
 
 use super::paxos::proposal;
 use super::{Answer, JsonInput, ReadResult, Server, ServerNumbers, answer, command, entry, suffix, word_of};
@@ -9,33 +9,33 @@ use switchyard_consensus::{Ballot, Checkpoint, Entries, Entry, Index, Protocol a
 const ROLES: [(&str, Role); 3] =
     [("follower", Role::Follower), ("candidate", Role::Candidate), ("leader", Role::Leader)];
 
-/// The most instances after those that are compacted: each hole takes room.
+/// The maximum number of instances after the compacted prefix. Gaps also take memory.
 const INSTANCES_MAX: u64 = 10_000;
 
-/// What reading a case takes.
+/// The context needed to parse a case.
 struct Case {
     servers: ServerNumbers,
-    /// The highest instance that it may name.
-    max: u64,
+    /// The highest instance number that the case may use.
+    /*>>max_instance*/ max: u64,
 }
 
 pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
-    let given = case.field("given", "an object")?;
-    let compacted = Index(given.count_or("compacted", 0)?);
+    let initial = case.field("given", "an object")?;
+    let compacted = Index(initial.count_or("compacted", 0)?);
     let reader = Case { servers: ServerNumbers::from_voters(case)?, max: compacted.0 + INSTANCES_MAX };
     let servers = &reader.servers;
     let mut disk = Storage::default();
-    disk.write(Write::Promise(given.field_or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?));
+    disk.write(Write::Promise(initial.field_or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?));
     disk.write(Write::Compact(Checkpoint { index: compacted, term: Term(0), state: () }));
-    for (index, ballot, entry) in reader.accepted(&given)? {
+    for (index, ballot, entry) in reader.accepted(&initial)? {
         disk.write(Write::Accept(ballot, index, Entries::one(entry)));
     }
     let mut server =
         Server::<MultiPaxos<_, _>>::new(servers.read_id_field(case, "self")?, servers, Params::default(), disk);
-    for (index, value) in reader.instances(&given, "chosen")? {
+    for (index, value) in reader.instances(&initial, "chosen")? {
         server.replica.state.learn(index, entry(value.as_text()?));
     }
-    let role = given.choice("role", &ROLES)?;
+    let role = initial.choice("role", &ROLES)?;
     server.step(|replica, out| replica.assume(role, out));
     for event in case.events("when")? {
         match event.text("type")? {
@@ -59,27 +59,27 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     Ok(answer(&json!({
         "role": word_of(&ROLES, &status.role),
         "promised": servers.ballot_json(disk.promised),
-        "accepted": reader.proposals(disk.instances_from(Index::ZERO).map(|(index, it)| (index, it.ballot, it.entry))),
-        "chosen": chosen.map(|(index, it)| (index.to_string(), command(it.entry))).collect::<Value>(),
+        "accepted": reader.proposals(disk.instances_from(Index::ZERO).map(|(index, instance)| (index, instance.ballot, instance.entry))),
+        "chosen": chosen.map(|(index, instance)| (index.to_string(), command(instance.entry))).collect::<Value>(),
         "commit": status.commit,
         "sends": server.sent_json(servers, |message| reader.message_json(message)),
     })))
 }
 
 impl Case {
-    fn instances<'a>(&self, given: &JsonInput<'a>, key: &str) -> ReadResult<Vec<(Index, JsonInput<'a>)>> {
+    fn instances<'a>(&self, input: &JsonInput<'a>, key: &str) -> ReadResult<Vec<(Index, JsonInput<'a>)>> {
         let instance = |(key, value): (String, JsonInput<'a>)| match key.parse() {
             Ok(index) if (1..=self.max).contains(&index) => Ok((Index(index), value)),
             _ => Err(value.problem(format!("expected an instance from 1 to {} as the key", self.max))),
         };
-        given.field_or(key, Vec::new(), JsonInput::fields)?.into_iter().map(instance).collect()
+        input.field_or(key, Vec::new(), JsonInput::fields)?.into_iter().map(instance).collect()
     }
 
-    fn accepted(&self, given: &JsonInput) -> ReadResult<Vec<Accepted<String>>> {
-        let one = |(index, it): (Index, JsonInput)| {
-            Ok((index, self.servers.ballot(&it, "ballot")?, entry(it.text("value")?)))
+    fn accepted(&self, input: &JsonInput) -> ReadResult<Vec<Accepted<String>>> {
+        let read_proposal = |(index, fields): (Index, JsonInput)| {
+            Ok((index, self.servers.ballot(&fields, "ballot")?, entry(fields.text("value")?)))
         };
-        self.instances(given, "accepted")?.into_iter().map(one).collect()
+        self.instances(input, "accepted")?.into_iter().map(read_proposal).collect()
     }
 
     fn message(&self, event: &JsonInput) -> ReadResult<Message<String, ()>> {
@@ -104,35 +104,35 @@ impl Case {
     }
 
     fn proposals<'a>(&self, accepted: impl Iterator<Item = (Index, Ballot, &'a Entry<String>)>) -> Value {
-        let shown = |ballot, entry| proposal(&self.servers, Some((ballot, command(entry))));
-        accepted.map(|(index, ballot, entry)| (index.to_string(), shown(ballot, entry))).collect()
+        let to_json = |ballot, entry| proposal(&self.servers, Some((ballot, command(entry))));
+        accepted.map(|(index, ballot, entry)| (index.to_string(), to_json(ballot, entry))).collect()
     }
 
     fn message_json(&self, message: &Message<String, ()>) -> Vec<Value> {
-        let show = |ballot: &Ballot| self.servers.ballot_json(*ballot);
+        let ballot_json = |ballot: &Ballot| self.servers.ballot_json(*ballot);
         vec![match message {
-            Message::Prepare { ballot, first } => json!({"type": "Prepare", "ballot": show(ballot), "first": first}),
+            Message::Prepare { ballot, first } => json!({"type": "Prepare", "ballot": ballot_json(ballot), "first": first}),
             Message::Promise { ballot, report } => {
                 let accepted =
                     self.proposals(report.accepted.iter().map(|(index, ballot, entry)| (*index, *ballot, entry)));
-                json!({"type": "Promise", "ballot": show(ballot), "accepted": accepted})
+                json!({"type": "Promise", "ballot": ballot_json(ballot), "accepted": accepted})
             }
             Message::Accept { ballot, first, entries, .. } => {
-                let one =
-                    |(at, value)| json!({"type": "Accept", "ballot": show(ballot), "instance": at, "value": value});
-                return (first.0..).zip(entries.iter().map(command)).map(one).collect();
+                let accept_json =
+                    |(instance, value)| json!({"type": "Accept", "ballot": ballot_json(ballot), "instance": instance, "value": value});
+                return (first.0..).zip(entries.iter().map(command)).map(accept_json).collect();
             }
             Message::Accepted { ballot, first, .. } => {
-                json!({"type": "Accepted", "ballot": show(ballot), "instance": first})
+                json!({"type": "Accepted", "ballot": ballot_json(ballot), "instance": first})
             }
-            Message::Commit { ballot, commit } => json!({"type": "Commit", "ballot": show(ballot), "commit": commit}),
+            Message::Commit { ballot, commit } => json!({"type": "Commit", "ballot": ballot_json(ballot), "commit": commit}),
             Message::Learn { first } => json!({"type": "Learn", "first": first}),
             Message::Values(values) => {
                 let instances = (values.previous.next().0..).map(|index| index.to_string());
                 json!({"type": "Values", "values": instances.zip(values.entries.iter().map(command)).collect::<Value>()})
             }
             Message::Nack { ballot, promised } => {
-                json!({"type": "Nack", "ballot": show(ballot), "promised": show(promised)})
+                json!({"type": "Nack", "ballot": ballot_json(ballot), "promised": ballot_json(promised)})
             }
         }]
     }

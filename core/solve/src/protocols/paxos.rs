@@ -1,4 +1,4 @@
-//! `paxos/vectors`: one decree.
+//! The exercise `paxos/vectors`: one server of single-decree Paxos starts in the state `given` and handles the events in `when`.
 
 use super::{Answer, JsonInput, ReadResult, ServerNumbers, answer};
 use serde_json::{Value, json};
@@ -9,12 +9,12 @@ use switchyard_consensus::paxos::{Acceptor, Synod};
 
 pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     let servers = ServerNumbers::from_voters(case)?;
-    let given = case.field("given", "an object")?;
+    let initial = case.field("given", "an object")?;
     let group = Group { id: servers.read_id_field(case, "self")?, all: servers.all() };
-    let promised = given.field_or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?;
-    let mut disk = Acceptor { promised, accepted: accepted(&servers, &given)? };
+    let promised = initial.field_or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?;
+    let mut disk = Acceptor { promised, accepted: accepted(&servers, &initial)? };
     let mut decree = Decree::new(group, None, disk.clone());
-    decree.chosen = given.field_or("chosen", None, |value| value.as_text().map(Some))?;
+    decree.chosen = initial.field_or("chosen", None, |value| value.as_text().map(Some))?;
     let mut sends = Vec::new();
     for event in case.events("when")? {
         let mut steps = Vec::new();
@@ -43,8 +43,8 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     Ok(answer(&json!({"promised": promised, "accepted": accepted, "chosen": decree.chosen, "sends": sends})))
 }
 
-fn accepted<'a>(servers: &ServerNumbers, given: &JsonInput<'a>) -> ReadResult<Option<(Ballot, &'a str)>> {
-    given
+fn accepted<'a>(servers: &ServerNumbers, input: &JsonInput<'a>) -> ReadResult<Option<(Ballot, &'a str)>> {
+    input
         .field_or("accepted", None, |accepted| Ok(Some((servers.ballot(accepted, "ballot")?, accepted.text("value")?))))
 }
 
@@ -66,15 +66,15 @@ pub(super) fn proposal(servers: &ServerNumbers, accepted: Option<(Ballot, &str)>
 }
 
 fn message_json(servers: &ServerNumbers, message: &Synod<&str>) -> Value {
-    let show = |ballot| servers.ballot_json(ballot);
+    let ballot_json = |ballot| servers.ballot_json(ballot);
     match *message {
-        Synod::Prepare { ballot } => json!({"type": "Prepare", "ballot": show(ballot)}),
+        Synod::Prepare { ballot } => json!({"type": "Prepare", "ballot": ballot_json(ballot)}),
         Synod::Promise { ballot, accepted } => {
-            json!({"type": "Promise", "ballot": show(ballot), "accepted": proposal(servers, accepted)})
+            json!({"type": "Promise", "ballot": ballot_json(ballot), "accepted": proposal(servers, accepted)})
         }
-        Synod::Accept { ballot, value } => json!({"type": "Accept", "ballot": show(ballot), "value": value}),
-        Synod::Accepted { ballot } => json!({"type": "Accepted", "ballot": show(ballot)}),
+        Synod::Accept { ballot, value } => json!({"type": "Accept", "ballot": ballot_json(ballot), "value": value}),
+        Synod::Accepted { ballot } => json!({"type": "Accepted", "ballot": ballot_json(ballot)}),
         Synod::Chosen { value } => json!({"type": "Chosen", "value": value}),
-        Synod::Nack { ballot, promised } => json!({"type": "Nack", "ballot": show(ballot), "promised": show(promised)}),
+        Synod::Nack { ballot, promised } => json!({"type": "Nack", "ballot": ballot_json(ballot), "promised": ballot_json(promised)}),
     }
 }

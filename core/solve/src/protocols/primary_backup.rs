@@ -1,7 +1,6 @@
-//! `primary_backup/vectors` and `primary_backup/lease`.
+//! The exercises `primary_backup/vectors` (one server handles events) and `primary_backup/lease` (lease overlap under clock drift).
 //!
-//! Cases speak of clocks and a replica of timers, so the host here keeps the timers that end something and lets them fire as
-//! `now` passes. One millisecond of a case is one tick of a [`Duration`].
+//! Cases use clock readings, whereas a replica uses timers. `Host` therefore tracks the expiry timers and fires them as `now` advances. One millisecond of a case is one tick of a [`Duration`].
 
 use super::{
     Answer, JsonInput, NUMBER_MAX, ReadResult, Server, ServerNumbers, answer, command, commands, entry, journal, suffix,
@@ -14,16 +13,16 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::primary_backup::{Durable, Message, Params, PrimaryBackup, Timer, View};
 use switchyard_consensus::{Effect, Entries, Index, Request, RequestId, Response, Stamp, Term};
 
-/// The largest error of a clock, in millionths.
+/// The maximum clock drift, in parts per million.
 const DRIFT_MAX: i64 = 999_999;
 
 pub(crate) fn lease(case: &JsonInput) -> ReadResult<Answer> {
     let lease = Duration(case.integer("leaseMs", 1, NUMBER_MAX)? as u64);
     let hold = Params { lease, drift_ppm: case.integer("driftPpm", 0, DRIFT_MAX)? as u32, ..Params::default() }.hold();
-    let real = |span: Duration, clock| {
+    let real_duration = |span: Duration, clock| {
         case.integer(clock, -DRIFT_MAX, NUMBER_MAX).map(|ppm| span.0 as f64 * 1e6 / (1e6 + ppm as f64))
     };
-    let overlap = real(hold, "holderPpm")? - real(lease, "servicePpm")?;
+    let overlap = real_duration(hold, "holderPpm")? - real_duration(lease, "servicePpm")?;
     Ok(numbers([("holdMs", hold.0 as f64), ("overlapMs", overlap.max(0.0))]))
 }
 
@@ -31,45 +30,45 @@ struct Host {
     servers: ServerNumbers,
     server: Server<PrimaryBackup<String, ()>>,
     now: u64,
-    /// When each timer was due, or will be.
+    /// The expiry time of each timer, past or future.
     due: BTreeMap<Timer, u64>,
-    /// The numbers of pings, by when they were sent.
+    /// Ping sequence numbers, keyed by send time.
     pings: BTreeMap<u64, u64>,
-    /// The places of writes that wait for their answer.
+    /// The log indices of writes that await a response.
     pending_writes: Vec<u64>,
 }
 
 pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     let mut host = Host::new(case)?;
-    let mut responds = Vec::new();
+    let mut responses = Vec::new();
     for event in case.events("when")? {
         host.step(&event)?;
-        responds = host.responses();
+        responses = host.responses();
     }
     let Host { servers, server, due, .. } = &host;
     let Durable { view, synced_view, .. } = server.boot.storage.0;
     let id = server.boot.id;
     let sends = server.sent_json(servers, |message| host.message_json(message));
-    let mut shown = json!({"view": host.view_json(view), "sends": sends, "responds": responds});
+    let mut output = json!({"view": host.view_json(view), "sends": sends, "responds": responses});
     let (role, lease) = if servers.number(id) == 0 {
-        let heard =
+        let last_ping =
             |id| Some((servers.number(id).to_string(), due.get(&Timer::Silent(id))? - server.boot.params.lease.0));
-        shown["acked"] = json!(view.primary.is_some() && synced_view == view.number);
-        shown["lastPing"] = servers.all().iter().filter_map(heard).collect();
+        output["acked"] = json!(view.primary.is_some() && synced_view == view.number);
+        output["lastPing"] = servers.all().iter().filter_map(last_ping).collect();
         ("service", Timer::Lease)
     } else {
-        shown["log"] = json!(commands(&server.replica.log.suffix_after(Index::ZERO)));
-        shown["commit"] = json!(server.replica.log.commit());
-        let other = if view.backups.contains(id) { "backup" } else { "spare" };
-        (if view.primary == Some(id) { "primary" } else { other }, Timer::Hold(server.replica.lease.granted_ping))
+        output["log"] = json!(commands(&server.replica.log.suffix_after(Index::ZERO)));
+        output["commit"] = json!(server.replica.log.commit());
+        let non_primary_role = if view.backups.contains(id) { "backup" } else { "spare" };
+        (if view.primary == Some(id) { "primary" } else { non_primary_role }, Timer::Hold(server.replica.lease.granted_ping))
     };
-    shown["role"] = json!(role);
-    shown["leaseUntil"] = json!(due.get(&lease).unwrap_or(&0));
-    Ok(answer(&shown))
+    output["role"] = json!(role);
+    output["leaseUntil"] = json!(due.get(&lease).unwrap_or(&0));
+    Ok(answer(&output))
 }
 
-fn view(servers: &ServerNumbers, given: &JsonInput) -> ReadResult<View> {
-    given.field_or("view", View::default(), |view| {
+fn view(servers: &ServerNumbers, input: &JsonInput) -> ReadResult<View> {
+    input.field_or("view", View::default(), |view| {
         let primary = Some(servers.read_id_field(view, "primary")?);
         let backups = servers.read_replica_set(view, "backups")?;
         Ok(View { number: Term(view.count("number")?), primary, backups })
@@ -79,12 +78,12 @@ fn view(servers: &ServerNumbers, given: &JsonInput) -> ReadResult<View> {
 impl Host {
     fn new(case: &JsonInput) -> ReadResult<Self> {
         let mut servers = ServerNumbers::from_voters(case)?;
-        let given = case.field("given", "an object")?;
-        // Server 0 is the service, which is the last replica.
+        let initial = case.field("given", "an object")?;
+        // Server 0 is the view service, which is the last replica.
         servers.0.retain(|number| *number != 0);
         servers.0.push(0);
-        let option = |key, default, most| {
-            case.field_or("options", default, |all| all.field_or(key, default, |it| it.as_integer(0, most)))
+        let option = |key, default, max| {
+            case.field_or("options", default, |options| options.field_or(key, default, |value| value.as_integer(0, max)))
         };
         let params = Params {
             lease: Duration(option("leaseMs", 100, NUMBER_MAX)? as u64),
@@ -93,16 +92,16 @@ impl Host {
             ..Params::default()
         };
         let id = servers.read_id_field(case, "self")?;
-        let view = view(&servers, &given)?;
+        let view = view(&servers, &initial)?;
         let is_service = servers.number(id) == 0;
         let is_complete =
-            if is_service { given.field_or("acked", false, JsonInput::as_flag)? } else { view.members().contains(id) };
+            if is_service { initial.field_or("acked", false, JsonInput::as_flag)? } else { view.members().contains(id) };
         let durable = Durable { view, synced_view: if is_complete { view.number } else { Term(0) }, start_count: 0 };
-        let server = Server::new(id, &servers, params, (durable, journal(given.commands("log")?)));
+        let server = Server::new(id, &servers, params, (durable, journal(initial.commands("log")?)));
         let mut host =
             Self { servers, server, now: 0, due: BTreeMap::new(), pings: BTreeMap::new(), pending_writes: Vec::new() };
-        let commit = Index(given.count_or("commit", 0)?);
-        let lease_until = given.count_or("leaseUntil", 0)?;
+        let commit = Index(initial.count_or("commit", 0)?);
+        let lease_until = initial.count_or("leaseUntil", 0)?;
         if !is_service {
             host.server.fire(Timer::Ping);
             host.server.replica.assume_lease();
@@ -113,16 +112,16 @@ impl Host {
             host.pending_writes.extend(commit.next().0..=replica.log.last().0);
         }
         host.due.insert(if is_service { Timer::Lease } else { Timer::Hold(replica.lease.granted_ping) }, lease_until);
-        for (number, when) in given.field_or("lastPing", Vec::new(), JsonInput::fields)? {
-            let known = number.parse().ok().and_then(|number| host.servers.find(number));
-            let id = known.ok_or_else(|| when.problem("expected one of the servers as the key"))?;
+        for (number, ping_time) in initial.field_or("lastPing", Vec::new(), JsonInput::fields)? {
+            let replica_id = number.parse().ok().and_then(|number| host.servers.find(number));
+            let id = replica_id.ok_or_else(|| ping_time.problem("expected one of the servers as the key"))?;
             replica.service.alive = replica.service.alive.with(id);
-            host.due.insert(Timer::Silent(id), when.as_count()? + params.lease.0);
+            host.due.insert(Timer::Silent(id), ping_time.as_count()? + params.lease.0);
         }
         Ok(host)
     }
 
-    /// Takes note of the timers that the last step set, at `now`.
+    /// Records the timers that the last step set at time `now`.
     fn record_timers(&mut self, now: u64) {
         for effect in &self.server.effects {
             if let Effect::SetTimer { timer: timer @ (Timer::Hold(_) | Timer::Lease | Timer::Silent(_)), min, .. } =
@@ -141,7 +140,7 @@ impl Host {
 
     fn step(&mut self, event: &JsonInput) -> ReadResult<()> {
         let kind = event.text("type")?;
-        // A case may leave out the ping that an answer belongs to. An answer older than the running lease adds nothing to it.
+        // A case may omit the ping that a `View` reply answers. A reply older than the current lease does not extend it.
         if kind == "View" {
             let sent = event.count("sent")?;
             let running = self.due.get(&Timer::Hold(self.server.replica.lease.granted_ping));
@@ -159,7 +158,8 @@ impl Host {
             "Request" => self.server.propose(event.text("op")?, Stamp::default()),
             "Read" => self.server.submit(Request::Read(RequestId(0))),
             "Restart" => {
-                (self.due, self.pending_writes) = Default::default();
+                self.due.clear();
+self.pending_writes.clear();
                 self.server.restart();
             }
             _ => self.server.receive(self.message(event)?, self.servers.read_id_field(event, "from")?),
@@ -169,14 +169,14 @@ impl Host {
     }
 
     fn responses(&mut self) -> Vec<Value> {
-        let mut responds = Vec::new();
+        let mut responses = Vec::new();
         for effect in &self.server.effects {
             match effect {
                 Effect::Respond(Response::Proposed { index, .. }) => self.pending_writes.push(index.0),
                 Effect::Respond(Response::ReadAt { index, .. }) => {
-                    responds.push(json!({"type": "Value", "commit": index}))
+                    responses.push(json!({"type": "Value", "commit": index}))
                 }
-                Effect::Respond(_) => responds.push(json!({"type": "Refused"})),
+                Effect::Respond(_) => responses.push(json!({"type": "Refused"})),
                 _ => {}
             }
         }
@@ -184,8 +184,8 @@ impl Host {
             self.pending_writes.clear();
         }
         let done = self.server.applied_entries().filter(|(index, _)| self.pending_writes.contains(index));
-        responds.extend(done.map(|(index, _)| json!({"type": "Done", "index": index})));
-        responds
+        responses.extend(done.map(|(index, _)| json!({"type": "Done", "index": index})));
+        responses
     }
 
     fn message(&self, event: &JsonInput) -> ReadResult<Message<String, ()>> {
@@ -229,8 +229,8 @@ impl Host {
             }
             Message::Synced { view } => json!({"type": "Synced", "view": view}),
             Message::Replicate { view, first, entries, .. } => {
-                let one = |(index, op)| json!({"type": "Replicate", "view": view, "index": index, "op": op});
-                return (first.0..).zip(entries.iter().map(command)).map(one).collect();
+                let replicate_json = |(index, op)| json!({"type": "Replicate", "view": view, "index": index, "op": op});
+                return (first.0..).zip(entries.iter().map(command)).map(replicate_json).collect();
             }
             Message::Replicated { view, index } => json!({"type": "Replicated", "view": view, "index": index}),
             Message::Stale { view } => json!({"type": "Stale", "view": view}),

@@ -1,4 +1,4 @@
-//! `consensus/scripts`: who leads with whom, which command reaches whom, and what is committed in the end.
+//! The exercise `consensus/scripts`. A script specifies which servers take part in each election and which ones each command reaches. The answer lists the election results and the committed commands.
 
 use super::{Answer, JsonInput, ReadResult, Server, ServerNumbers, answer};
 use serde_json::json;
@@ -38,7 +38,7 @@ impl<P: Protocol<Command = String>> Cluster<P> {
         }
     }
 
-    /// Delivers messages among these servers, and loses all others, until none is left.
+    /// Delivers messages between the servers in `among`, and drops all others, until none is left.
     pub fn deliver_among(&mut self, among: ReplicaSet) {
         while let Some((from, to, message)) = self.messages.pop_front() {
             if among.contains(from) && among.contains(to) {
@@ -47,16 +47,16 @@ impl<P: Protocol<Command = String>> Cluster<P> {
         }
     }
 
-    /// Campaigns until the server leads, or has failed although none of the others was in a later period.
-    fn lead(&mut self, id: ReplicaId, with: ReplicaSet, resign: Resign<P>) -> bool {
+    /// Campaigns until server `id` leads, or fails although no participant had a later term. Returns whether it leads.
+    fn lead(&mut self, id: ReplicaId, participants: ReplicaSet, resign: Resign<P>) -> bool {
         loop {
             let before = self.status(id);
-            let is_behind = with.iter().any(|other| self.status(other).term > before.term);
+            let is_behind = participants.iter().any(|other| self.status(other).term > before.term);
             if before.role == Role::Leader {
                 resign(&mut self.servers[id.index()], is_behind);
             }
             self.act(id, |server| server.submit(Request::Campaign));
-            self.deliver_among(with);
+            self.deliver_among(participants);
             let after = self.status(id);
             if after.role == Role::Leader || !is_behind || after.term == before.term {
                 return after.role == Role::Leader;
@@ -65,7 +65,7 @@ impl<P: Protocol<Command = String>> Cluster<P> {
     }
 }
 
-/// Ends a leadership, so that the server can campaign anew. It is told whether a later period has begun.
+/// A function that makes a leader step down so that it can campaign again. The flag is whether a later term has begun.
 type Resign<P> = fn(&mut Server<P>, bool);
 
 pub(crate) fn solve(case: &JsonInput) -> ReadResult<Answer> {

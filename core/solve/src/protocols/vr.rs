@@ -1,4 +1,4 @@
-//! `vr/vectors`. As in a world, the client table stands in front of the replica.
+//! The exercise `vr/vectors`, on Viewstamped Replication. As in a simulation, requests pass the client table before they reach the replica.
 
 use super::{Answer, JsonInput, ReadResult, Server, ServerNumbers, answer, command, commands, entry, suffix, word_of};
 use serde_json::{Value, json};
@@ -11,24 +11,24 @@ const MODES: [(&str, Mode); 3] =
 /// The client table.
 #[derive(Default)]
 struct Clients {
-    /// By session: the client's name, and the serial of its latest request.
+    /// Each client's name and latest request serial, indexed by session.
     latest: Vec<(String, u32)>,
     executed: Sessions<()>,
 }
 
 impl Clients {
-    /// The stamp of a request, and whether it is newer than the client's last. Requests count from 0, serials from 1.
+    /// Returns the `Stamp` that identifies a request, and whether the request is newer than the client's last. Requests count from 0, serials from 1.
     fn stamp(&mut self, client: &str, request: u64) -> (Stamp, bool) {
-        let place = self.latest.iter().position(|(name, _)| name == client).unwrap_or(self.latest.len());
-        if place == self.latest.len() {
+        let index = self.latest.iter().position(|(name, _)| name == client).unwrap_or(self.latest.len());
+        if index == self.latest.len() {
             self.latest.push((client.to_owned(), 0));
         }
-        let session = SessionId(place as u32);
+        let session = SessionId(index as u32);
         let serial = request as u32 + 1;
-        let before = self.latest[place].1;
+        let previous_serial = self.latest[index].1;
         self.executed.open(session);
-        self.latest[place].1 = before.max(serial);
-        (Stamp { session, serial, unanswered: serial }, serial > before)
+        self.latest[index].1 = previous_serial.max(serial);
+        (Stamp { session, serial, unanswered: serial }, serial > previous_serial)
     }
 
     fn reply(&self, stamp: Stamp) -> Value {
@@ -38,26 +38,27 @@ impl Clients {
 
 pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     let servers = ServerNumbers::from_voters(case)?;
-    let given = case.field("given", "an object")?;
+    let initial = case.field("given", "an object")?;
     let mut server =
         Server::<Vr<_, _>>::new(servers.read_id_field(case, "self")?, &servers, Params::default(), Storage::default());
-    let view = given.count_or("view", 0)?;
-    let commit = Index(given.count_or("commit", 0)?);
-    let numbers = Numbers { starts: 1, view, last_normal_view: given.count_or("lastNormalView", view)? };
-    (server.replica.numbers, server.boot.storage.0, server.replica.mode) =
-        (numbers, numbers, given.choice("status", &MODES)?);
-    server.replica.log.append(given.commands("log")?);
+    let view = initial.count_or("view", 0)?;
+    let commit = Index(initial.count_or("commit", 0)?);
+    let numbers = Numbers { starts: 1, view, last_normal_view: initial.count_or("lastNormalView", view)? };
+    server.replica.mode = initial.choice("status", &MODES)?;
+server.replica.numbers = numbers;
+server.boot.storage.0 = numbers;
+    server.replica.log.append(initial.commands("log")?);
     server.step(|replica, out| _ = replica.log.execute(commit, out));
     let mut clients = Clients::default();
-    for (name, last) in given.field_or("clients", Vec::new(), JsonInput::fields)? {
+    for (name, last) in initial.field_or("clients", Vec::new(), JsonInput::fields)? {
         let (stamp, _) = clients.stamp(&name, last.count("request")?);
         if last.field_or("done", false, JsonInput::as_flag)? {
             clients.executed.record(stamp, ());
         }
     }
-    let mut responds = Vec::new();
+    let mut responses = Vec::new();
     for event in case.events("when")? {
-        responds = step(&mut server, &mut clients, &servers, &event)?;
+        responses = step(&mut server, &mut clients, &servers, &event)?;
     }
     let replica = &server.replica;
     Ok(answer(&json!({
@@ -67,30 +68,30 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         "log": commands(&replica.log.suffix_after(Index::ZERO)),
         "commit": replica.log.commit(),
         "sends": server.sent_json(&servers, |message| vec![message_json(message)]),
-        "responds": responds,
+        "responds": responses,
     })))
 }
 
-/// A replica's nonce counts its starts, so that of a restart is 2 at least. Those of a case are moved by so much.
-const NONCE: u64 = 2;
+/// The offset added to a case's nonces. A replica's nonce counts its starts, so it is at least 2 after a restart.
+/*>>NONCE_OFFSET*/ const NONCE: u64 = 2;
 
-/// Lets an event happen, and returns the answers to clients.
+/// Applies `event` and returns the responses to clients.
 fn step(
     server: &mut Server<Vr<String, ()>>,
     clients: &mut Clients,
     servers: &ServerNumbers,
     event: &JsonInput,
 ) -> ReadResult<Vec<Value>> {
-    let mut responds = Vec::new();
+    let mut responses = Vec::new();
     server.effects.clear();
-    // A backup drops a request unread, and a primary a duplicate.
+    // A backup drops requests without reading these fields, and a primary does so for duplicates.
     event.mark_read(&["client", "request", "op"]);
     match event.text("type")? {
         "Request" if server.replica.status().role != Role::Leader => {}
         "Request" => match clients.stamp(event.text("client")?, event.count("request")?) {
             (stamp, true) => server.propose(event.text("op")?, stamp),
             (stamp, _) if clients.executed.admit(stamp) == Admission::Duplicate(&()) => {
-                responds.push(clients.reply(stamp))
+                responses.push(clients.reply(stamp))
             }
             _ => {}
         },
@@ -106,10 +107,10 @@ fn step(
     for (_, entry) in server.applied_entries() {
         if let Payload::Command { stamp: stamp @ Stamp { serial: 1.., .. }, .. } = entry.payload {
             clients.executed.record(stamp, ());
-            responds.extend((server.replica.status().role == Role::Leader).then(|| clients.reply(stamp)));
+            responses.extend((server.replica.status().role == Role::Leader).then(|| clients.reply(stamp)));
         }
     }
-    Ok(responds)
+    Ok(responses)
 }
 
 fn message(event: &JsonInput) -> ReadResult<Message<String, ()>> {
@@ -143,7 +144,7 @@ fn message(event: &JsonInput) -> ReadResult<Message<String, ()>> {
 }
 
 fn message_json(message: &Message<String, ()>) -> Value {
-    let with = |state: Option<&State<String, ()>>, mut message: Value| {
+    let with_state = |state: Option<&State<String, ()>>, mut message: Value| {
         message["log"] = json!(state.map(|state| commands(&state.log)));
         message["commit"] = json!(state.map(|state| state.commit));
         message
@@ -157,18 +158,18 @@ fn message_json(message: &Message<String, ()>) -> Value {
         Message::Commit { view, commit } => json!({"type": "Commit", "view": view, "commit": commit}),
         Message::StartViewChange { view } => json!({"type": "StartViewChange", "view": view}),
         Message::DoViewChange { view, last_normal_view, state } => {
-            with(Some(state), json!({"type": "DoViewChange", "view": view, "lastNormalView": last_normal_view}))
+            with_state(Some(state), json!({"type": "DoViewChange", "view": view, "lastNormalView": last_normal_view}))
         }
-        Message::StartView { view, state } => with(Some(state), json!({"type": "StartView", "view": view})),
+        Message::StartView { view, state } => with_state(Some(state), json!({"type": "StartView", "view": view})),
         Message::GetState { view, op } => json!({"type": "GetState", "view": view, "opNumber": op}),
         Message::NewState { view, state } => {
-            with(Some(state), json!({"type": "NewState", "view": view, "first": state.log.previous.next()}))
+            with_state(Some(state), json!({"type": "NewState", "view": view, "first": state.log.previous.next()}))
         }
         Message::Recovery { view, nonce } => {
             json!({"type": "Recovery", "view": view, "nonce": nonce.saturating_sub(NONCE)})
         }
         Message::RecoveryResponse { view, nonce, state } => {
-            with(state.as_ref(), json!({"type": "RecoveryResponse", "view": view, "nonce": nonce - NONCE}))
+            with_state(state.as_ref(), json!({"type": "RecoveryResponse", "view": view, "nonce": nonce - NONCE}))
         }
     }
 }

@@ -1,4 +1,4 @@
-//! `zab/vectors` and `zab/election`. The command of a transaction is its zxid, as JSON.
+//! The exercises `zab/vectors` and `zab/election`, on ZooKeeper's atomic broadcast. A transaction's command is its zxid, as JSON.
 
 use super::script::Cluster;
 use super::{Answer, JsonInput, ReadResult, Server, ServerNumbers, answer, command, entry, journal, suffix, word_of};
@@ -12,27 +12,27 @@ const PHASES: [(&str, Phase); 4] = [
     ("synchronization", Phase::Synchronization),
     ("broadcast", Phase::Broadcast),
 ];
-/// Whether the server's leader is the server itself.
+/// Role names, each with whether the server is its own leader (`None` if it has no leader).
 const ROLES: [(&str, Option<bool>); 3] = [("looking", None), ("following", Some(false)), ("leading", Some(true))];
 
 pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     let servers = ServerNumbers::from_voters(case)?;
-    let given = case.field("given", "an object")?;
+    let initial = case.field("given", "an object")?;
     let id = servers.read_id_field(case, "self")?;
-    let History { log, last } = history(&given)?;
+    let History { log, last } = history(&initial)?;
     let disk = Storage {
-        accepted_epoch: Term(given.count_or("acceptedEpoch", 0)?),
-        current_epoch: Term(given.count_or("currentEpoch", 0)?),
+        accepted_epoch: Term(initial.count_or("acceptedEpoch", 0)?),
+        current_epoch: Term(initial.count_or("currentEpoch", 0)?),
         history: journal(log.entries),
         last_zxid: last,
     };
     let mut server = Server::<Zab<_, _>>::new(id, &servers, Params::default(), disk);
     let leader =
-        given.choice("role", &ROLES)?.map(|leads| if leads { Ok(id) } else { servers.read_id_field(&given, "leader") });
-    let phase = given.choice("phase", &PHASES)?;
-    let commit = Index(given.count_or("commit", 0)?);
-    server.replica.assume(leader.transpose()?, phase, commit, servers.read_replica_set(&given, "followers")?);
-    // A case's AckNewLeader does not say which history it means: it is the one that the follower was sent.
+        initial.choice("role", &ROLES)?.map(|leads| if leads { Ok(id) } else { servers.read_id_field(&initial, "leader") });
+    let phase = initial.choice("phase", &PHASES)?;
+    let commit = Index(initial.count_or("commit", 0)?);
+    server.replica.assume(leader.transpose()?, phase, commit, servers.read_replica_set(&initial, "followers")?);
+    // A case's `AckNewLeader` does not identify a history, so assume the one last sent to that follower.
     let mut offered = vec![Index::ZERO; servers.0.len()];
     for event in case.events("when")? {
         match event.text("type")? {
@@ -41,7 +41,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
                 server.propose(&pair(next).to_string(), Stamp::default());
             }
             "LeaderTimeout" => server.fire(Timer::Failure),
-            // The first count may still find followers that earlier events came from.
+            // Fire twice, because the first quorum check may still count followers heard from in earlier events.
             "FollowersTimeout" => server.step(|replica, out| (0..2).for_each(|_| replica.on_timer(Timer::Quorum, out))),
             "Restart" => server.restart(),
             _ => {
@@ -75,10 +75,10 @@ pub(crate) fn election(case: &JsonInput) -> ReadResult<Answer> {
     let numbers = list.iter().map(|server| server.field("id", "a server")).collect::<ReadResult<Vec<_>>>()?;
     let servers = ServerNumbers::of(&numbers, &case.field("servers", "a list")?)?;
     let mut cluster = Cluster::<Zab<_, ()>>::new(&servers, Params::default());
-    for given in &list {
-        let id = servers.read_id_field(given, "id")?;
-        let epoch = Term(given.count("currentEpoch")?);
-        let last_zxid = given.field_or("lastZxid", Zxid::default(), zxid)?;
+    for input in &list {
+        let id = servers.read_id_field(input, "id")?;
+        let epoch = Term(input.count("currentEpoch")?);
+        let last_zxid = input.field_or("lastZxid", Zxid::default(), zxid)?;
         let disk = Storage { accepted_epoch: epoch, current_epoch: epoch, last_zxid, ..Storage::default() };
         cluster.servers[id.index()] = Server::new(id, &servers, Params::default(), disk);
     }
@@ -90,8 +90,8 @@ pub(crate) fn election(case: &JsonInput) -> ReadResult<Answer> {
     Ok(answer(&json!({"leader": leader.map(|id| servers.number(id))})))
 }
 
-fn zxid(given: &JsonInput) -> ReadResult<Zxid> {
-    let [epoch, counter] = given.as_pair("an epoch and a counter")?;
+fn zxid(input: &JsonInput) -> ReadResult<Zxid> {
+    let [epoch, counter] = input.as_pair("an epoch and a counter")?;
     Ok(Zxid { epoch: Term(epoch.as_count()?), counter: counter.as_count()? })
 }
 
@@ -107,11 +107,11 @@ fn zxids<'a>(entries: impl Iterator<Item = &'a Entry<String>>) -> Vec<Value> {
     entries.map(|entry| command(entry).parse().unwrap_or_default()).collect()
 }
 
-fn history(given: &JsonInput) -> ReadResult<History<String, ()>> {
-    let all =
-        given.field_or("history", Vec::new(), JsonInput::items)?.iter().map(zxid).collect::<ReadResult<Vec<_>>>()?;
-    let last = all.last().copied().unwrap_or_default();
-    Ok(History { log: suffix(Index::ZERO, all.into_iter().map(transaction).collect()), last })
+fn history(input: &JsonInput) -> ReadResult<History<String, ()>> {
+    let ids =
+        input.field_or("history", Vec::new(), JsonInput::items)?.iter().map(zxid).collect::<ReadResult<Vec<_>>>()?;
+    let last = ids.last().copied().unwrap_or_default();
+    Ok(History { log: suffix(Index::ZERO, ids.into_iter().map(transaction).collect()), last })
 }
 
 fn message(event: &JsonInput, offered: Index) -> ReadResult<Message<String, ()>> {
@@ -135,27 +135,27 @@ fn message(event: &JsonInput, offered: Index) -> ReadResult<Message<String, ()>>
     })
 }
 
-/// `delivered` is what the step committed.
+/// Converts `message` to the format of cases. `delivered` holds the entries that the step committed.
 fn message_json<'a>(message: &Message<String, ()>, delivered: impl Iterator<Item = &'a Entry<String>>) -> Vec<Value> {
-    let whole = |history: &History<String, ()>| zxids(history.log.entries.iter());
+    let history_json = |history: &History<String, ()>| zxids(history.log.entries.iter());
     vec![match message {
         Message::FollowerInfo { accepted_epoch } => json!({"type": "FollowerInfo", "acceptedEpoch": accepted_epoch}),
         Message::NewEpoch { epoch } => json!({"type": "NewEpoch", "epoch": epoch}),
         Message::AckEpoch { epoch, current_epoch, history } => {
-            json!({"type": "AckEpoch", "epoch": epoch, "currentEpoch": current_epoch, "history": whole(history)})
+            json!({"type": "AckEpoch", "epoch": epoch, "currentEpoch": current_epoch, "history": history_json(history)})
         }
         Message::NewLeader { epoch, history } => {
-            json!({"type": "NewLeader", "epoch": epoch, "history": whole(history)})
+            json!({"type": "NewLeader", "epoch": epoch, "history": history_json(history)})
         }
         Message::AckNewLeader { epoch, .. } => json!({"type": "AckNewLeader", "epoch": epoch}),
         Message::CommitLeader { epoch, commit } => json!({"type": "CommitLeader", "epoch": epoch, "commit": commit}),
         Message::Propose { zxid, .. } => json!({"type": "Propose", "epoch": zxid.epoch, "zxid": pair(*zxid)}),
         Message::Ack { zxid } => json!({"type": "Ack", "epoch": zxid.epoch, "zxid": pair(*zxid)}),
         Message::Commit { zxid } => {
-            let one = |each| json!({"type": "Commit", "epoch": zxid.epoch, "zxid": each});
-            return zxids(delivered).into_iter().map(one).collect();
+            let commit_json = |committed| json!({"type": "Commit", "epoch": zxid.epoch, "zxid": committed});
+            return zxids(delivered).into_iter().map(commit_json).collect();
         }
-        // Cases have no words for the election and for heartbeats.
+        // The case format has no election or heartbeat messages.
         _ => return Vec::new(),
     }]
 }

@@ -1,11 +1,10 @@
-//! The formulas: Kleinrock, *Queueing Systems* (1975); Harchol-Balter, *Performance Modeling and Design of Computer
-//! Systems* (2013). Loads are below 1 where they have to be: the caller has looked.
+//! Queueing formulas from Kleinrock, *Queueing Systems* (1975), and Harchol-Balter, *Performance Modeling and Design of Computer Systems* (2013). The caller ensures that the load is below 1 where required.
 
 use super::service::ServiceDistribution;
 use super::{Class, ServiceOrder};
 use crate::answer::{Answer, numbers};
 
-/// W = 1 / (μ − λ), and the time in the system is exponential with that mean.
+/// Returns the metrics of M/M/1. The time in the system is exponential with mean W = 1 / (μ − λ).
 pub(super) fn one_server(arrival_rate: f64, service_rate: f64) -> Answer {
     let load = arrival_rate / service_rate;
     let time = 1.0 / (service_rate - arrival_rate);
@@ -24,7 +23,7 @@ pub(super) fn one_server(arrival_rate: f64, service_rate: f64) -> Answer {
     ])
 }
 
-/// Erlang: B by recursion over the servers, C = B / (1 − ρ(1 − B)), Wq = C / (cμ − λ).
+/// Returns the metrics of M/M/c: Erlang B by recursion over the servers, Erlang C = B / (1 − ρ(1 − B)), and Wq = C / (cμ − λ).
 pub(super) fn many_servers(arrival_rate: f64, service_rate: f64, servers: i64) -> Answer {
     let offered = arrival_rate / service_rate;
     let load = offered / servers as f64;
@@ -43,26 +42,25 @@ pub(super) fn many_servers(arrival_rate: f64, service_rate: f64, servers: i64) -
     ])
 }
 
-/// The states 0..=K have chances in the ratio 1 : ρ : ρ² ...; they are summed from the largest, so that nothing
-/// overflows.
-pub(super) fn bounded(arrival_rate: f64, service_rate: f64, places: i64) -> Answer {
+/// Returns the metrics of M/M/1/K. The probabilities of states 0..=K have the ratio 1 : ρ : ρ² ..., and are summed from the largest to avoid overflow.
+pub(super) fn bounded(arrival_rate: f64, service_rate: f64, capacity: i64) -> Answer {
     let load = arrival_rate / service_rate;
     let ratio = load.min(1.0 / load);
     let mut weight = 1.0;
     let mut sum = 0.0;
-    let mut moment = 0.0;
-    for step in 0..=places {
-        let state = if load <= 1.0 { step } else { places - step };
+    let mut weighted_sum = 0.0;
+    for step in 0..=capacity {
+        let state = if load <= 1.0 { step } else { capacity - step };
         sum += weight;
-        moment += weight * state as f64;
+        weighted_sum += weight * state as f64;
         weight *= ratio;
     }
-    let full = if load <= 1.0 { libm::pow(load, places as f64) } else { 1.0 } / sum;
-    let number = moment / sum;
-    numbers([("P_block", full), ("L", number), ("W", number / (arrival_rate * (1.0 - full)))])
+    let blocking = if load <= 1.0 { libm::pow(load, capacity as f64) } else { 1.0 } / sum;
+    let mean_jobs = weighted_sum / sum;
+    numbers([("P_block", blocking), ("L", mean_jobs), ("W", mean_jobs / (arrival_rate * (1.0 - blocking)))])
 }
 
-/// As many servers as it takes: the number of busy ones is Poisson with mean λ/μ.
+/// Returns the metrics of M/M/∞. The number of busy servers is Poisson with mean λ/μ.
 pub(super) fn unlimited(arrival_rate: f64, service_rate: f64) -> Answer {
     let load = arrival_rate / service_rate;
     numbers([("L", load), ("W", 1.0 / service_rate), ("P0", libm::exp(-load))])
@@ -71,8 +69,8 @@ pub(super) fn unlimited(arrival_rate: f64, service_rate: f64) -> Answer {
 pub(super) fn general(arrival_rate: f64, service: &ServiceDistribution, order: ServiceOrder) -> Result<Answer, String> {
     let mean = service.mean();
     let load = arrival_rate * mean;
-    let shared = mean / (1.0 - load);
-    // Pollaczek and Khinchine.
+    let sharing_time = mean / (1.0 - load);
+    // The Pollaczek-Khinchine formula.
     let wait = || Ok::<_, String>(arrival_rate * service.second_moment()? / (2.0 * (1.0 - load)));
     Ok(match order {
         ServiceOrder::FirstCome => {
@@ -86,18 +84,20 @@ pub(super) fn general(arrival_rate: f64, service: &ServiceDistribution, order: S
                 ("L", arrival_rate * (wait + mean)),
             ])
         }
-        // The same for every distribution of that mean, even one without a variance.
-        ServiceOrder::Shared => numbers([("rho", load), ("W", shared), ("mean_slowdown", 1.0 / (1.0 - load))]),
+        // Processor sharing depends only on the mean, even if the variance is infinite.
+        ServiceOrder::Shared => numbers([("rho", load), ("W", sharing_time), ("mean_slowdown", 1.0 / (1.0 - load))]),
         ServiceOrder::ShortestRemaining => numbers([
             ("rho", load),
             ("W", shortest_remaining(arrival_rate, service)),
             ("W_fcfs_same_load", wait()? + mean),
-            ("W_ps_same_load", shared),
+            ("W_ps_same_load", sharing_time),
         ]),
         ServiceOrder::ShortestJob => numbers([("rho", load), ("W", shortest_job(arrival_rate, service)?)]),
     })
 }
 
+/// Returns the mean time in the system under shortest remaining processing time (SRPT).
+///
 /// Schrage and Miller (1966). With ρ(x) the load of jobs up to size x, a job of size x waits
 /// λ(∫₀ˣ t² f(t) dt + x² (1 − F(x))) / 2(1 − ρ(x))² and then takes ∫₀ˣ dt / (1 − ρ(t)). The mean of the latter over all
 /// sizes is ∫ (1 − F(t)) / (1 − ρ(t)) dt. Jobs of equal size are served first come, first served.
@@ -114,52 +114,50 @@ fn shortest_remaining(arrival_rate: f64, service: &ServiceDistribution) -> f64 {
     wait + residence
 }
 
-/// Phipps (1956): a job of size x waits λ E[S²] / 2(1 − ρ(x))².
+/// Returns the mean time in the system under shortest job first. A job of size x waits λ E[S²] / 2(1 − ρ(x))² (Phipps 1956).
 fn shortest_job(arrival_rate: f64, service: &ServiceDistribution) -> Result<f64, String> {
-    let second = service.second_moment()?;
+    let second_moment = service.second_moment()?;
     if let ServiceDistribution::Deterministic { mean } = *service {
-        return Ok(mean + arrival_rate * second / (2.0 * (1.0 - arrival_rate * mean)));
+        return Ok(mean + arrival_rate * second_moment / (2.0 * (1.0 - arrival_rate * mean)));
     }
     let wait = service.integrate(|x| {
         let idle = 1.0 - arrival_rate * service.first_moment_up_to(x);
-        service.density(x) * arrival_rate * second / (2.0 * idle * idle)
+        service.density(x) * arrival_rate * second_moment / (2.0 * idle * idle)
     });
     Ok(service.mean() + wait)
 }
 
-/// Cobham (1954). With s the load of a class and all above it, and s' that of those above alone: without preemption
-/// Wq = Σ λE[S²]/2 / ((1 − s')(1 − s)) over all classes; with it, over the class and those above, and the service
-/// itself takes E[S] / (1 − s').
+/// Returns the metrics of priority classes (Cobham 1954). Let s be the load of a class and all higher ones, and s' that of the higher ones alone. Without preemption, Wq = Σ λE[S²]/2 / ((1 − s')(1 − s)), summed over all classes. With preemption, the sum covers the class and the higher ones, and the service itself takes E[S] / (1 − s').
 pub(super) fn by_class(classes: &[Class], preemptive: bool, load: f64) -> Result<Answer, String> {
     let mut residual = Vec::new();
     for class in classes {
         residual.push(class.arrival_rate * class.service.second_moment()? / 2.0);
     }
-    let mut above = 0.0;
+    let mut higher_load = 0.0;
     let mut times = Vec::new();
-    for (place, class) in classes.iter().enumerate() {
+    for (index, class) in classes.iter().enumerate() {
         let mean = class.service.mean();
-        let upto = above + class.arrival_rate * mean;
-        let met: f64 = if preemptive { residual[..=place].iter().sum() } else { residual.iter().sum() };
-        let service = if preemptive { mean / (1.0 - above) } else { mean };
-        let time = service + met / ((1.0 - above) * (1.0 - upto));
+        let cumulative_load = higher_load + class.arrival_rate * mean;
+        let residual_work: f64 = if preemptive { residual[..=index].iter().sum() } else { residual.iter().sum() };
+        let service = if preemptive { mean / (1.0 - higher_load) } else { mean };
+        let time = service + residual_work / ((1.0 - higher_load) * (1.0 - cumulative_load));
         times.push((time, time - mean));
-        above = upto;
+        higher_load = cumulative_load;
     }
     Ok(class_metrics(load, &times))
 }
 
-/// The load, and W and Wq of each class: of the highest and the lowest by name, of all as lists.
+/// Builds the answer from each class's `(W, Wq)`: the load, named fields for the highest and lowest class, and lists for all classes.
 pub(super) fn class_metrics(load: f64, times: &[(f64, f64)]) -> Answer {
-    let high = times[0];
-    let low = times[times.len() - 1];
-    let list = |of: fn(&(f64, f64)) -> f64| Answer::List(times.iter().map(|times| Answer::Number(of(times))).collect());
+    let highest = times[0];
+    let lowest = times[times.len() - 1];
+    let list = |metric: fn(&(f64, f64)) -> f64| Answer::List(times.iter().map(|times| Answer::Number(metric(times))).collect());
     Answer::Record(vec![
         ("rho", Answer::Number(load)),
-        ("W_high", Answer::Number(high.0)),
-        ("W_low", Answer::Number(low.0)),
-        ("Wq_high", Answer::Number(high.1)),
-        ("Wq_low", Answer::Number(low.1)),
+        ("W_high", Answer::Number(highest.0)),
+        ("W_low", Answer::Number(lowest.0)),
+        ("Wq_high", Answer::Number(highest.1)),
+        ("Wq_low", Answer::Number(lowest.1)),
         ("W", list(|times| times.0)),
         ("Wq", list(|times| times.1)),
     ])

@@ -1,13 +1,13 @@
-//! Service times as theory needs them: moments, partial moments, and integrals over all sizes.
+//! Service time distributions for the queueing formulas: moments, partial moments, and integrals over all job sizes.
 
 use crate::Problem;
 use crate::json_input::{JsonInput, quote_truncated};
 use std::f64::consts::{FRAC_PI_2, SQRT_2, TAU};
 
-/// The most phases of an Erlang service time.
+/// The maximum number of phases of an Erlang distribution.
 const PHASES_MAX: i64 = 1_000;
 
-/// The double exponential rule looks at so many points, from −SPAN to SPAN before they are bent.
+/// The number of steps of the double exponential quadrature. They cover `-SPAN..=SPAN` before the change of variable.
 const STEPS: i32 = 4_000;
 const SPAN: f64 = 6.0;
 
@@ -42,7 +42,7 @@ pub(super) enum ServiceDistribution {
         scale: f64,
         shape: f64,
     },
-    /// A Pareto cut off at both ends and scaled up in between (Harchol-Balter, section 20.4).
+    /// A Pareto distribution truncated at both ends and renormalised (Harchol-Balter, section 20.4).
     BoundedPareto {
         low: f64,
         high: f64,
@@ -51,49 +51,49 @@ pub(super) enum ServiceDistribution {
 }
 
 impl ServiceDistribution {
-    pub fn read(given: &JsonInput) -> Result<Self, Problem> {
-        let kind = given.text("kind")?;
+    pub fn read(input: &JsonInput) -> Result<Self, Problem> {
+        let kind = input.text("kind")?;
         Ok(match kind.to_lowercase().replace([' ', '-'], "_").as_str() {
-            "deterministic" | "fixed" => Self::Deterministic { mean: given.positive("mean")? },
-            "exponential" => Self::Exponential { mean: given.positive("mean")? },
-            "uniform" => read_uniform(given)?,
+            "deterministic" | "fixed" => Self::Deterministic { mean: input.positive("mean")? },
+            "exponential" => Self::Exponential { mean: input.positive("mean")? },
+            "uniform" => read_uniform(input)?,
             "hyperexponential" => {
-                let p = given.field("p", "a probability from 0 to 1")?;
+                let p = input.field("p", "a probability from 0 to 1")?;
                 if !(0.0..=1.0).contains(&p.as_number()?) {
                     return Err(p.mismatch("a probability from 0 to 1"));
                 }
                 Self::Hyperexponential {
                     p: p.as_number()?,
-                    mean1: given.positive("mean1")?,
-                    mean2: given.positive("mean2")?,
+                    mean1: input.positive("mean1")?,
+                    mean2: input.positive("mean2")?,
                 }
             }
             "erlang" => {
-                let named = ["k", "shape", "phases", "stages"].into_iter().find(|key| given.value().get(key).is_some());
-                let phases = given.integer(named.unwrap_or("k"), 1, PHASES_MAX)?;
-                Self::Erlang { phases, mean: given.positive("mean")? }
+                let phases_key = ["k", "shape", "phases", "stages"].into_iter().find(|key| input.value().get(key).is_some());
+                let phases = input.integer(phases_key.unwrap_or("k"), 1, PHASES_MAX)?;
+                Self::Erlang { phases, mean: input.positive("mean")? }
             }
             "lognormal" => {
-                let sigma = read_sigma(given)?;
-                let mean = match given.optional("mu")? {
+                let sigma = read_sigma(input)?;
+                let mean = match input.optional("mu")? {
                     Some(mu) => libm::exp(mu.as_number()? + sigma * sigma / 2.0),
-                    None => given.positive("mean")?,
+                    None => input.positive("mean")?,
                 };
                 Self::Lognormal { mean, sigma }
             }
             "pareto" => {
-                let shape = given.field("shape", "a number above 1")?;
+                let shape = input.field("shape", "a number above 1")?;
                 if shape.as_number()? <= 1.0 {
                     return Err(shape.mismatch("a number above 1, else there is no mean"));
                 }
-                Self::Pareto { scale: given.positive("scale")?, shape: shape.as_number()? }
+                Self::Pareto { scale: input.positive("scale")?, shape: shape.as_number()? }
             }
-            "bounded_pareto" | "truncated_pareto" => read_bounded_pareto(given)?,
+            "bounded_pareto" | "truncated_pareto" => read_bounded_pareto(input)?,
             _ => {
-                let known =
+                let kinds =
                     "deterministic, exponential, uniform, hyperexponential, erlang, lognormal, pareto, bounded_pareto";
-                let message = format!("there is no service {}: expected one of {known}", quote_truncated(kind));
-                return Err(given.problem_at("kind", message));
+                let message = format!("there is no service {}: expected one of {kinds}", quote_truncated(kind));
+                return Err(input.problem_at("kind", message));
             }
         })
     }
@@ -111,10 +111,10 @@ impl ServiceDistribution {
         }
     }
 
-    /// E[S²].
+    /// Returns E[S²].
     ///
     /// # Errors
-    /// When there is none.
+    /// Returns an error if the second moment is infinite.
     pub fn second_moment(&self) -> Result<f64, String> {
         Ok(match *self {
             Self::Deterministic { mean } => mean * mean,
@@ -132,7 +132,7 @@ impl ServiceDistribution {
         })
     }
 
-    /// The smallest size.
+    /// Returns the smallest possible job size.
     pub fn min_size(&self) -> f64 {
         match *self {
             Self::Deterministic { mean } => mean,
@@ -142,7 +142,7 @@ impl ServiceDistribution {
         }
     }
 
-    /// f(x), for sizes that are drawn from an interval.
+    /// Returns the density f(x) of a continuous distribution.
     pub fn density(&self, x: f64) -> f64 {
         match *self {
             Self::Deterministic { .. } => 0.0,
@@ -166,7 +166,7 @@ impl ServiceDistribution {
         }
     }
 
-    /// 1 − F(x), for x from the smallest size up.
+    /// Returns 1 − F(x), for `x` of at least `min_size`.
     pub fn survival(&self, x: f64) -> f64 {
         match *self {
             Self::Deterministic { .. } => 0.0,
@@ -182,7 +182,7 @@ impl ServiceDistribution {
         }
     }
 
-    /// ∫₀ˣ t f(t) dt, for x from the smallest size up.
+    /// Returns ∫₀ˣ t f(t) dt, for `x` of at least `min_size`.
     pub fn first_moment_up_to(&self, x: f64) -> f64 {
         match *self {
             Self::Deterministic { mean } => mean,
@@ -198,7 +198,7 @@ impl ServiceDistribution {
         }
     }
 
-    /// ∫₀ˣ t² f(t) dt, for x from the smallest size up.
+    /// Returns ∫₀ˣ t² f(t) dt, for `x` of at least `min_size`.
     pub fn second_moment_up_to(&self, x: f64) -> f64 {
         match *self {
             Self::Deterministic { mean } => mean * mean,
@@ -215,7 +215,7 @@ impl ServiceDistribution {
             Self::Lognormal { mean, sigma } => {
                 mean * mean * libm::exp(sigma * sigma) * normal_cdf(self.standardised(x, 2.0))
             }
-            // Also right for a shape below 2, where both parts are negative.
+            // A shape of 2 is a special case. The general formula also holds below 2, where both factors are negative.
             Self::Pareto { scale, shape: 2.0 } => 2.0 * scale * scale * libm::log(x / scale),
             Self::Pareto { scale, shape } => {
                 scale * scale * shape / (shape - 2.0) * (1.0 - libm::pow(scale / x, shape - 2.0))
@@ -224,50 +224,49 @@ impl ServiceDistribution {
         }
     }
 
-    /// For a lognormal: (ln x − μ) / σ, less `moment` times σ.
-    fn standardised(&self, x: f64, moment: f64) -> f64 {
+    /// Returns (ln x − μ) / σ − `order` · σ for a lognormal distribution, and 0 for any other.
+    fn standardised(&self, x: f64, order: f64) -> f64 {
         match *self {
-            Self::Lognormal { mean, sigma } => (libm::log(x / mean) + sigma * sigma / 2.0) / sigma - moment * sigma,
+            Self::Lognormal { mean, sigma } => (libm::log(x / mean) + sigma * sigma / 2.0) / sigma - order * sigma,
             _ => 0.0,
         }
     }
 
-    /// The integral of `f` over all sizes: the double exponential rule of Takahasi and Mori (1974), whose points crowd
-    /// at both ends. A narrow peak is met because the points of a lognormal and an Erlang are laid about their mean.
+    /// Integrates `f` over all job sizes by the double exponential rule of Takahasi and Mori (1974), whose points cluster at both ends. The points for lognormal and Erlang distributions are centred on the mean, so that a narrow peak is not missed.
     pub fn integrate(&self, f: impl Fn(f64) -> f64) -> f64 {
         let step = 2.0 * SPAN / f64::from(STEPS);
-        let point = |place: i32| {
-            let t = f64::from(place) * step - SPAN;
-            let bend = FRAC_PI_2 * libm::sinh(t);
+        let point = |index: i32| {
+            let t = f64::from(index) * step - SPAN;
+            let transformed = FRAC_PI_2 * libm::sinh(t);
             let slope = FRAC_PI_2 * libm::cosh(t);
             match *self {
                 Self::Uniform { low, high } => {
                     let half = (high - low) / 2.0;
-                    let cosh = libm::cosh(bend);
-                    (low + half * (1.0 + libm::tanh(bend)), half * slope / (cosh * cosh))
+                    let cosh = libm::cosh(transformed);
+                    (low + half * (1.0 + libm::tanh(transformed)), half * slope / (cosh * cosh))
                 }
-                // The same over the logarithm of the size: most sizes are near the smaller end.
+                // Transform the logarithm of the size, because most sizes are near the lower bound.
                 Self::BoundedPareto { low, high, .. } => {
                     let half = libm::log(high / low) / 2.0;
-                    let cosh = libm::cosh(bend);
-                    let x = low * libm::exp(half * (1.0 + libm::tanh(bend)));
+                    let cosh = libm::cosh(transformed);
+                    let x = low * libm::exp(half * (1.0 + libm::tanh(transformed)));
                     (x, x * half * slope / (cosh * cosh))
                 }
                 _ => {
                     let width = self.width();
-                    let x = self.min_size() + self.mean() * libm::exp(bend * width);
+                    let x = self.min_size() + self.mean() * libm::exp(transformed * width);
                     (x, (x - self.min_size()) * slope * width)
                 }
             }
         };
-        let terms = (0..=STEPS).map(|place| {
-            let (x, weight) = point(place);
+        let terms = (0..=STEPS).map(|index| {
+            let (x, weight) = point(index);
             f(x) * weight * step
         });
         terms.filter(|term| term.is_finite()).sum()
     }
 
-    /// Where the points of [`Service::integrate`] begin: no size worth a thought is smaller.
+    /// Returns the lowest point of [`Self::integrate`]. Smaller sizes are negligible.
     pub fn integration_start(&self) -> f64 {
         match self {
             Self::Uniform { low, .. } | Self::BoundedPareto { low, .. } => *low,
@@ -275,7 +274,7 @@ impl ServiceDistribution {
         }
     }
 
-    /// How far the sizes spread about their mean, in orders of e; 1 for those that spread all the way to 0.
+    /// Returns the spread of the sizes around their mean on a natural logarithmic scale, or 1 if they spread down to 0.
     fn width(&self) -> f64 {
         match *self {
             Self::Lognormal { sigma, .. } => sigma.min(1.0),
@@ -285,9 +284,9 @@ impl ServiceDistribution {
     }
 }
 
-fn read_uniform(given: &JsonInput) -> Result<ServiceDistribution, Problem> {
-    let low = given.field("low", "a number from 0 up")?;
-    let high = given.positive("high")?;
+fn read_uniform(input: &JsonInput) -> Result<ServiceDistribution, Problem> {
+    let low = input.field("low", "a number from 0 up")?;
+    let high = input.positive("high")?;
     match low.as_number()? {
         bound if bound < 0.0 => Err(low.mismatch("a number from 0 up")),
         bound if bound > high => Err(low.mismatch("at most high")),
@@ -296,29 +295,28 @@ fn read_uniform(given: &JsonInput) -> Result<ServiceDistribution, Problem> {
     }
 }
 
-/// Its ends and its shape by the names that they have in books: k or L, p or H, α.
-fn read_bounded_pareto(given: &JsonInput) -> Result<ServiceDistribution, Problem> {
-    let named = |names: &[&'static str]| {
-        let name = names.iter().find(|name| given.value().get(name).is_some()).unwrap_or(&names[0]);
-        given.positive(name).map(|value| (*name, value))
+/// Reads a bounded Pareto distribution. It also accepts the textbook names for the bounds (`k` or `L`, `p` or `H`) and the shape (`alpha`).
+fn read_bounded_pareto(input: &JsonInput) -> Result<ServiceDistribution, Problem> {
+    let read_aliased = |names: &[&'static str]| {
+        let name = names.iter().find(|name| input.value().get(name).is_some()).unwrap_or(&names[0]);
+        input.positive(name).map(|value| (*name, value))
     };
-    let (_, low) = named(&["low", "min", "lower", "scale", "k", "L"])?;
-    let (key, high) = named(&["high", "max", "upper", "p", "H"])?;
-    let (_, shape) = named(&["shape", "alpha"])?;
+    let (_, low) = read_aliased(&["low", "min", "lower", "scale", "k", "L"])?;
+    let (key, high) = read_aliased(&["high", "max", "upper", "p", "H"])?;
+    let (_, shape) = read_aliased(&["shape", "alpha"])?;
     match high {
-        bound if bound < low => Err(given.problem_at(key, format!("expected at least the smallest size, {low}"))),
+        bound if bound < low => Err(input.problem_at(key, format!("expected at least the smallest size, {low}"))),
         bound if bound == low => Ok(ServiceDistribution::Deterministic { mean: low }),
         high => Ok(ServiceDistribution::BoundedPareto { low, high, shape }),
     }
 }
 
-/// The share of a Pareto's sizes that are below `high`.
+/// Returns the probability that an unbounded Pareto variable is below `high`.
 fn bounded_share(low: f64, high: f64, shape: f64) -> f64 {
     -libm::expm1(shape * libm::log(low / high))
 }
 
-/// ∫ tⁿ f(t) dt from `low` to x for a bounded Pareto: α lowⁿ / share · ((x / low)ⁿ⁻ᵅ − 1) / (n − α), and the logarithm where
-/// n = α.
+/// Returns ∫ tⁿ f(t) dt from `low` to `x` for a bounded Pareto distribution, where n is `order`: α lowⁿ / `bounded_share` · ((x / low)ⁿ⁻ᵅ − 1) / (n − α). If n = α, the last factor becomes ln(x / low).
 fn bounded_moment(order: f64, low: f64, high: f64, shape: f64, x: f64) -> f64 {
     let power = order - shape;
     let span = libm::log(x / low);
@@ -326,11 +324,11 @@ fn bounded_moment(order: f64, low: f64, high: f64, shape: f64, x: f64) -> f64 {
     shape * libm::pow(low, order) / bounded_share(low, high, shape) * sum
 }
 
-/// σ, or the squared coefficient of variation in its place.
-fn read_sigma(given: &JsonInput) -> Result<f64, Problem> {
-    match given.optional("scv")? {
-        Some(scv) if given.optional("sigma")?.is_none() => Ok(libm::log1p(scv.as_positive()?).sqrt()),
-        _ => given.positive("sigma"),
+/// Reads `sigma`, or derives it from `scv`, the squared coefficient of variation.
+fn read_sigma(input: &JsonInput) -> Result<f64, Problem> {
+    match input.optional("scv")? {
+        Some(scv) if input.optional("sigma")?.is_none() => Ok(libm::log1p(scv.as_positive()?).sqrt()),
+        _ => input.positive("sigma"),
     }
 }
 
@@ -342,7 +340,7 @@ fn normal_cdf(z: f64) -> f64 {
     libm::erfc(-z / SQRT_2) / 2.0
 }
 
-/// The chance that a Poisson variable of this mean is `count`.
+/// Returns the probability that a Poisson variable with this `mean` equals `count`.
 fn poisson(mean: f64, count: i64) -> f64 {
     if mean <= 0.0 {
         return if count == 0 { 1.0 } else { 0.0 };
@@ -350,8 +348,7 @@ fn poisson(mean: f64, count: i64) -> f64 {
     libm::exp(count as f64 * libm::log(mean) - mean - libm::lgamma(count as f64 + 1.0))
 }
 
-/// The chance that the sum of `phases` exponentials of mean 1 is at most x: that a Poisson variable of mean x is at
-/// least `phases`. Summed on the side where it is small.
+/// Returns the probability that the sum of `phases` exponentials of mean 1 is at most `x`. That equals the probability that a Poisson variable of mean `x` is at least `phases`. The smaller tail is summed.
 fn erlang_cdf(phases: i64, x: f64) -> f64 {
     if x > phases as f64 {
         return 1.0 - (0..phases).map(|count| poisson(x, count)).sum::<f64>();

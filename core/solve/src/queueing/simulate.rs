@@ -1,6 +1,6 @@
-//! The same figures measured: a scenario of the station is run, the first tenth of its jobs is left out.
+//! Measures a queueing station's metrics by simulation. The first tenth of the jobs is discarded as warm-up.
 //!
-//! Time is scaled so that a job takes a second on average, which keeps a microsecond a millionth of a job.
+//! Time is scaled so that the mean job takes one second. The clock's microsecond resolution is then a millionth of a job.
 
 use super::formula::class_metrics;
 use super::service::ServiceDistribution;
@@ -18,13 +18,13 @@ use switchyard_scenario::{Arrivals, Distribution, Scenario, Source};
 use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
 use switchyard_world::world::World;
 
-/// The most jobs of one run.
+/// The maximum number of jobs in one run.
 const SAMPLES_MAX: i64 = 1_000_000;
 
-/// The most servers of one run.
+/// The maximum number of servers in one run.
 const SERVERS_MAX: i64 = 1_000;
 
-/// The most steps for one job; even a shared server takes fewer.
+/// The simulation step budget per job. Even processor sharing needs fewer.
 const STEPS_PER_JOB: u64 = 500;
 
 pub(super) fn measure(case: &JsonInput, station: &Station, run: &JsonInput) -> Result<Answer, Problem> {
@@ -41,20 +41,20 @@ pub(super) fn measure(case: &JsonInput, station: &Station, run: &JsonInput) -> R
             Ok(markov_metrics(&meter, *single))
         }
         Station::General { arrival_rate, service, order } => {
-            let of = |policy| plan.run(case, &[(*arrival_rate, service)], 1, policy);
+            let simulate = |policy| plan.run(case, &[(*arrival_rate, service)], 1, policy);
             Ok(match order {
-                ServiceOrder::FirstCome => fcfs_metrics(&of("fcfs")?),
+                ServiceOrder::FirstCome => fcfs_metrics(&simulate("fcfs")?),
                 ServiceOrder::Shared => {
-                    let meter = of("processor_sharing")?;
+                    let meter = simulate("processor_sharing")?;
                     numbers([("rho", meter.load()), ("W", meter.time()), ("mean_slowdown", meter.slowdown())])
                 }
                 ServiceOrder::ShortestRemaining => {
-                    let meter = of("srtf")?;
-                    let same_load = of("fcfs")?.time();
+                    let meter = simulate("srtf")?;
+                    let same_load = simulate("fcfs")?.time();
                     numbers([("rho", meter.load()), ("W", meter.time()), ("W_fcfs_same_load", same_load)])
                 }
                 ServiceOrder::ShortestJob => {
-                    let meter = of("sjf")?;
+                    let meter = simulate("sjf")?;
                     numbers([("rho", meter.load()), ("W", meter.time())])
                 }
             })
@@ -72,11 +72,11 @@ pub(super) fn measure(case: &JsonInput, station: &Station, run: &JsonInput) -> R
     }
 }
 
-/// A whole number, or a text of one when it has more than 53 bits.
-fn read_seed(given: &JsonInput) -> Result<u64, Problem> {
-    let value = given.value();
+/// Reads a seed as an integer, or as a string (needed above 53 bits).
+fn read_seed(input: &JsonInput) -> Result<u64, Problem> {
+    let value = input.value();
     let seed = value.as_u64().or_else(|| value.as_str()?.parse().ok());
-    seed.ok_or_else(|| given.mismatch("a whole number from 0 up, at most 64 bits"))
+    seed.ok_or_else(|| input.mismatch("a whole number from 0 up, at most 64 bits"))
 }
 
 struct Plan {
@@ -85,7 +85,7 @@ struct Plan {
 }
 
 impl Plan {
-    /// Runs sources of (arrival rate, service), the first with the highest priority.
+    /// Simulates `sources`, each an arrival rate and a service distribution. The first has the highest priority.
     fn run(
         &self,
         case: &JsonInput,
@@ -94,10 +94,10 @@ impl Plan {
         policy: &str,
     ) -> Result<Meter, Problem> {
         let rate: f64 = sources.iter().map(|(rate, _)| rate).sum();
-        // Seconds a unit of the case's time.
+        // Simulated seconds per time unit of the case.
         let scale = rate / sources.iter().map(|(rate, service)| rate * service.mean()).sum::<f64>();
-        let workload = sources.iter().enumerate().map(|(place, &(source_rate, service))| {
-            let mut source = self.source(place, source_rate / scale, service, scale)?;
+        let workload = sources.iter().enumerate().map(|(class_index, &(source_rate, service))| {
+            let mut source = self.source(class_index, source_rate / scale, service, scale)?;
             match sources.len() {
                 1 => source.limit = source.limit.map(|_| self.samples),
                 _ => {
@@ -119,10 +119,10 @@ impl Plan {
         }
     }
 
-    fn source(&self, place: usize, rate: f64, service: &ServiceDistribution, scale: f64) -> Result<Source, String> {
+    fn source(&self, class_index: usize, rate: f64, service: &ServiceDistribution, scale: f64) -> Result<Source, String> {
         let length =
             |units: f64| Duration::from_secs_f64(units * scale).ok_or_else(|| "a service time is too long".to_owned());
-        let drawn = match *service {
+        let distribution = match *service {
             ServiceDistribution::Deterministic { mean } => Distribution::Fixed(length(mean)?),
             ServiceDistribution::Exponential { mean } => Distribution::Exponential { mean: length(mean)? },
             ServiceDistribution::Uniform { low, high } => {
@@ -135,13 +135,13 @@ impl Plan {
             ServiceDistribution::Pareto { scale, shape } => Distribution::Pareto { scale: length(scale)?, shape },
             ServiceDistribution::Erlang { phases, mean } => {
                 let phase = Sampler::new(&Distribution::Exponential { mean: length(mean / phases as f64)? })?;
-                return self.listed_source(place, rate, |rng| (0..phases).map(|_| phase.sample(rng)).sum());
+                return self.listed_source(class_index, rate, |rng| (0..phases).map(|_| phase.sample(rng)).sum());
             }
-            // By its inverse: low (1 − u · share)^(−1/α).
+            // Sample by the inverse CDF: low (1 − u · share)^(−1/α).
             ServiceDistribution::BoundedPareto { low, high, shape } => {
                 let longest = length(high)?;
                 let share = 1.0 - libm::pow(low / high, shape);
-                return self.listed_source(place, rate, |rng| {
+                return self.listed_source(class_index, rate, |rng| {
                     let size = low * libm::pow(1.0 - rng.unit() * share, -1.0 / shape);
                     length(size).unwrap_or(longest)
                 });
@@ -149,23 +149,23 @@ impl Plan {
         };
         Ok(Source {
             arrivals: Some(Arrivals::Poisson { rate }),
-            service: Some(drawn),
+            service: Some(distribution),
             limit: Some(self.samples),
-            priority: Some(place as i32),
-            ..scenarios::source(&format!("class {}", place + 1))
+            priority: Some(class_index as i32),
+            ..scenarios::source(&format!("class {}", class_index + 1))
         })
     }
 
-    /// A service that scenarios do not have: its tasks are written out one by one.
-    fn listed_source(&self, place: usize, rate: f64, work: impl Fn(&mut Rng) -> Duration) -> Result<Source, String> {
-        let mut rng = Rng::stream(self.seed, &format!("phases/{place}"));
+    /// Builds a source with an explicit task list, for a distribution that scenarios do not support.
+    fn listed_source(&self, class_index: usize, rate: f64, work: impl Fn(&mut Rng) -> Duration) -> Result<Source, String> {
+        let mut rng = Rng::stream(self.seed, &format!("phases/{class_index}"));
         let mut arrivals = ArrivalSampler::new(&Arrivals::Poisson { rate })?;
         let mut now = Time::ZERO;
         let tasks = (0..self.samples).map(|_| {
             now = arrivals.next(now, &mut rng);
-            scenarios::task(now, work(&mut rng), Some(place as i32))
+            scenarios::task(now, work(&mut rng), Some(class_index as i32))
         });
-        Ok(Source { tasks: tasks.collect(), ..scenarios::source(&format!("class {}", place + 1)) })
+        Ok(Source { tasks: tasks.collect(), ..scenarios::source(&format!("class {}", class_index + 1)) })
     }
 }
 
@@ -177,7 +177,7 @@ fn queue(policy: &str) -> QueuePolicy {
     }
 }
 
-/// A job that was run, times in microseconds.
+/// A simulated job. Times are in microseconds.
 #[derive(Clone, Copy)]
 struct Job {
     class: ClassId,
@@ -196,7 +196,7 @@ impl Job {
     }
 }
 
-/// Notes arrival and end of every job; its figures are in the case's unit of time.
+/// An event sink that records each job's arrival and end. It reports metrics in the case's time unit.
 struct Meter {
     jobs: Vec<Job>,
     scale: f64,
@@ -216,7 +216,7 @@ impl Sink for Meter {
 }
 
 impl Meter {
-    /// Forgets the jobs that met a system not yet in its steady state.
+    /// Drops the first tenth of the jobs, which arrived before the steady state.
     fn without_warm_up(mut self, case: &JsonInput) -> Result<Self, Problem> {
         self.jobs.drain(..self.jobs.len() / 10);
         match self.jobs.len() {
@@ -225,8 +225,8 @@ impl Meter {
         }
     }
 
-    fn mean(&self, of: impl Fn(&Job) -> f64) -> f64 {
-        self.jobs.iter().map(of).sum::<f64>() / self.jobs.len() as f64
+    fn mean(&self, metric: impl Fn(&Job) -> f64) -> f64 {
+        self.jobs.iter().map(metric).sum::<f64>() / self.jobs.len() as f64
     }
 
     fn time(&self) -> f64 {
@@ -237,12 +237,12 @@ impl Meter {
         self.mean(Job::wait) / self.scale
     }
 
-    /// Time over work; the least work is a microsecond.
+    /// Returns the mean ratio of time in the system to work, counting work as at least a microsecond.
     fn slowdown(&self) -> f64 {
         self.mean(|job| job.time() / job.work.as_secs_f64().max(1e-6))
     }
 
-    /// Jobs a unit of time, from the first arrival to the last.
+    /// Returns the number of arrivals per time unit, between the first and the last arrival.
     fn rate(&self) -> f64 {
         let first = self.jobs[0];
         let last = self.jobs[self.jobs.len() - 1];
@@ -257,8 +257,8 @@ impl Meter {
         self.mean(|job| f64::from(u8::from(job.wait() > 0.0)))
     }
 
-    /// Mean time and mean wait of one class; nothing for an empty class.
-    fn of_class(&self, class: ClassId) -> (f64, f64) {
+    /// Returns the mean time in the system and the mean wait of `class`, or zeros if it has no jobs.
+    /*>>class_means*/ fn of_class(&self, class: ClassId) -> (f64, f64) {
         let jobs: Vec<_> = self.jobs.iter().filter(|job| job.class == class).copied().collect();
         let part = Self { jobs, ..*self };
         if part.jobs.is_empty() { (0.0, 0.0) } else { (part.time(), part.wait()) }
@@ -272,7 +272,7 @@ impl Meter {
     }
 }
 
-/// Numbers in the system by Little's law over the same jobs.
+/// Builds the metrics of M/M/c. `L` and `Lq` follow from Little's law over the measured jobs.
 fn markov_metrics(meter: &Meter, single: bool) -> Answer {
     let rate = meter.rate();
     let time = meter.time();

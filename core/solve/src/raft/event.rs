@@ -20,8 +20,7 @@ impl RaftHarness {
         let kind = event.text("type")?;
         match kind {
             "ElectionTimeout" => {
-                // The shortest election timeout is over, too, and a leader gives up a transfer after it (dissertation
-                // section 3.10).
+                // The minimum election timeout has also passed, after which a leader abandons a leadership transfer (Ongaro's dissertation, section 3.10).
                 self.fire_if_set(Timer::Stickiness);
                 self.fire_if_set(Timer::Transfer);
                 self.on_timer(Timer::Election);
@@ -70,7 +69,7 @@ impl RaftHarness {
         self.server.storage().current_term
     }
 
-    /// The `next_index` and `match_index` that the server has for a peer.
+    /// Returns the server's `next_index` and `match_index` for a peer.
     fn peer(&self, id: ReplicaId) -> (Index, Index) {
         let peers = self.server.view().peers;
         let peer = peers.iter().find(|peer| peer.id == id);
@@ -78,8 +77,8 @@ impl RaftHarness {
     }
 
     fn message(&self, kind: &str, from: ReplicaId, event: &JsonInput) -> Result<Message, Problem> {
-        let term_of = |key: &str| event.field(key, "a term").and_then(|given| read_term(&given));
-        let index_of = |key: &str| event.field(key, "an index").and_then(|given| read_index(&given));
+        let term_of = |key: &str| event.field(key, "a term").and_then(|input| read_term(&input));
+        let index_of = |key: &str| event.field(key, "an index").and_then(|input| read_index(&input));
         let flag = |key: &str| event.optional(key)?.map(|flag| flag.as_flag()).transpose();
         let term = || term_of("term");
         Ok(match kind {
@@ -98,19 +97,19 @@ impl RaftHarness {
                 let granted = event.field("granted", "true or false")?.as_flag()?;
                 let pre_vote = flag("preVote")?.unwrap_or(false);
                 // An exercise may write a granted pre-vote with the voter's own term. The protocol names the next term.
-                let names_own_term = granted && pre_vote && term == self.server.view().current_term;
-                Message::RequestVoteReply { term: if names_own_term { term.next() } else { term }, granted, pre_vote }
+                let has_current_term = granted && pre_vote && term == self.server.view().current_term;
+                Message::RequestVoteReply { term: if has_current_term { term.next() } else { term }, granted, pre_vote }
             }
             "AppendEntries" => Message::AppendEntries {
                 term: term()?,
                 prev_log_index: index_of("prevLogIndex")?,
                 prev_log_term: term_of("prevLogTerm")?,
-                entries: event.optional("entries")?.map_or(Ok(Entries::empty()), |given| read_entries(&given))?,
-                leader_commit: event.optional("leaderCommit")?.map_or(Ok(Index::ZERO), |given| read_index(&given))?,
+                entries: event.optional("entries")?.map_or(Ok(Entries::empty()), |input| read_entries(&input))?,
+                leader_commit: event.optional("leaderCommit")?.map_or(Ok(Index::ZERO), |input| read_index(&input))?,
                 round: 0,
             },
             "AppendEntriesReply" => {
-                // A leader ignores refusals of the rounds before it last stepped back.
+                // A leader ignores rejections from rounds before its last backtrack, so use the latest round.
                 let outcome = self.outcome(from, event)?;
                 let round = if matches!(outcome, Appended::Rejected { .. }) { self.rounds[from.index()] } else { 0 };
                 Message::AppendEntriesReply { term: term()?, round, outcome }
@@ -119,7 +118,7 @@ impl RaftHarness {
             "InstallSnapshotReply" => {
                 let snapshot = self.server.view().snapshot.map_or(Index::ZERO, |(index, _)| index);
                 let last_included_index =
-                    event.optional("lastIncludedIndex")?.map_or(Ok(snapshot), |given| read_index(&given))?;
+                    event.optional("lastIncludedIndex")?.map_or(Ok(snapshot), |input| read_index(&input))?;
                 let installed = flag("success")?.unwrap_or(true);
                 Message::InstallSnapshotReply {
                     term: term()?,
@@ -134,44 +133,43 @@ impl RaftHarness {
         })
     }
 
-    /// A reply that does not say what it is about is about the last append.
+    /// Reads the outcome of an `AppendEntriesReply`. A reply without an index refers to the last append.
     fn outcome(&self, from: ReplicaId, event: &JsonInput) -> Result<Appended, Problem> {
         let (next, _) = self.peer(from);
         let sent = next.previous();
         if event.field("success", "true or false")?.as_flag()? {
-            let match_index = event.optional("matchIndex")?.map_or(Ok(sent), |given| read_index(&given))?;
+            let match_index = event.optional("matchIndex")?.map_or(Ok(sent), |input| read_index(&input))?;
             return Ok(Appended::Accepted { match_index });
         }
-        let prev_log_index = event.optional("prevLogIndex")?.map_or(Ok(sent), |given| read_index(&given))?;
+        let prev_log_index = event.optional("prevLogIndex")?.map_or(Ok(sent), |input| read_index(&input))?;
         Ok(Appended::Rejected { prev_log_index, hint: self.hint(event)? })
     }
 
-    /// Where a refusal says that the logs may meet. Implementations have many names for that: the field is an index or has
-    /// one, and its term may stand beside it. A hint without a term rules out no entry up to its index.
+    /// Reads a rejection's hint about where the logs may agree. Implementations name this field in many ways. It is an index or an object with one, and the term may be in a sibling field. A hint without a term rules out no entry up to its index.
     fn hint(&self, event: &JsonInput) -> Result<Option<(Index, Term)>, Problem> {
         let mut fields = event.fields()?;
-        fields.retain(|(_, given)| !given.value().is_null());
-        let plain = |name: &str| name.to_lowercase().replace('_', "");
+        fields.retain(|(_, input)| !input.value().is_null());
+        let normalise = |name: &str| name.to_lowercase().replace('_', "");
         let is_term = |name: &str| name.ends_with("term") && !matches!(name, "term" | "prevlogterm");
         // The first index that the follower lacks is one after the last that it may share.
         let is_after = |name: &str| ["conflict", "next", "firstindex"].iter().any(|word| name.contains(word));
         let is_last = |name: &str| ["hint", "match", "last", "loglength"].iter().any(|word| name.contains(word));
-        let find = |test: &dyn Fn(&str) -> bool| fields.iter().find(|(name, _)| test(&plain(name)));
-        let named = find(&|name| name.contains("hint") && !is_term(name));
-        let Some((name, hint)) = named.or_else(|| find(&|name| (is_after(name) || is_last(name)) && !is_term(name)))
+        let find = |test: &dyn Fn(&str) -> bool| fields.iter().find(|(name, _)| test(&normalise(name)));
+        let explicit_hint = find(&|name| name.contains("hint") && !is_term(name));
+        let Some((name, hint)) = explicit_hint.or_else(|| find(&|name| (is_after(name) || is_last(name)) && !is_term(name)))
         else {
             return Ok(None);
         };
-        let (place, of_place) = if hint.value().is_object() {
+        let (hint_index, hint_term) = if hint.value().is_object() {
             (read_index(&hint.field("index", "an index")?)?, hint.optional("term")?.as_ref().map(read_term))
         } else {
-            (read_index(hint)?, find(&is_term).map(|(_, given)| read_term(given)))
+            (read_index(hint)?, find(&is_term).map(|(_, input)| read_term(input)))
         };
-        let place = Index(place.0.saturating_sub(is_after(&plain(name)).into()));
-        Ok(Some((place, of_place.transpose()?.unwrap_or(self.current_term()))))
+        let hint_index = Index(hint_index.0.saturating_sub(is_after(&normalise(name)).into()));
+        Ok(Some((hint_index, hint_term.transpose()?.unwrap_or(self.current_term()))))
     }
 
-    /// A snapshot in one piece, unless `offset` and `done` say that it is only a part.
+    /// Reads an `InstallSnapshot` message. The snapshot is complete unless `offset` and `done` mark it as a chunk.
     fn install_snapshot(&self, term_of_leader: Term, event: &JsonInput) -> Result<Message, Problem> {
         let last_included_index = read_index(&event.field("lastIncludedIndex", "an index")?)?;
         let optional = |key: &str| event.optional(key)?.map(|list| read_replicas(&list)).transpose();

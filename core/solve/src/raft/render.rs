@@ -1,4 +1,4 @@
-//! The state of a server in an answer.
+//! Converts a Raft server's state and messages to an `Answer`.
 
 use super::{Message, RaftHarness};
 use crate::answer::Answer;
@@ -9,8 +9,8 @@ use switchyard_consensus::{Index, Protocol, ReplicaSet, Role, Term};
 
 type Fields = Vec<(&'static str, Answer)>;
 
-pub(super) fn server(bench: &RaftHarness) -> Answer {
-    let view = bench.server.view();
+pub(super) fn server(harness: &RaftHarness) -> Answer {
+    let view = harness.server.view();
     let role = match view.role {
         Role::Follower => "follower",
         Role::PreCandidate => "precandidate",
@@ -26,25 +26,25 @@ pub(super) fn server(bench: &RaftHarness) -> Answer {
                 | Message::InstallSnapshotReply { .. }
         )
     };
-    let reply = bench.sent.iter().find(|(to, message)| bench.last_sender == Some(*to) && is_reply(message));
-    let read = |(asked, index): &(usize, Index)| {
-        Answer::Record(vec![("ctx", Answer::Verbatim(bench.read_contexts[*asked].clone())), ("index", number(index.0))])
+    let reply = harness.sent.iter().find(|(to, message)| harness.last_sender == Some(*to) && is_reply(message));
+    let read = |(request_id, index): &(usize, Index)| {
+        Answer::Record(vec![("ctx", Answer::Verbatim(harness.read_contexts[*request_id].clone())), ("index", number(index.0))])
     };
     Answer::Record(vec![
         ("role", text(role)),
         ("term", number(view.current_term.0)),
         ("votedFor", id(view.voted_for)),
-        ("log", log(&bench.server.storage().log)),
+        ("log", log(&harness.server.storage().log)),
         ("commit", number(view.commit_index.0)),
         ("leader", id(view.leader)),
         ("snapshot", log_position(index, term)),
         ("reply", reply.map_or(Answer::Verbatim(Value::Null), |(_, reply)| Answer::Record(message(reply)))),
-        ("sends", Answer::List(bench.sent.iter().map(|(to, sent)| sent_message(*to, sent)).collect())),
-        ("reads", Answer::List(bench.answered_reads.iter().map(read).collect())),
+        ("sends", Answer::List(harness.sent.iter().map(|(to, sent)| sent_message(*to, sent)).collect())),
+        ("reads", Answer::List(harness.answered_reads.iter().map(read).collect())),
     ])
 }
 
-/// The terms of the entries after the snapshot.
+/// Returns the terms of the entries after the snapshot.
 pub(super) fn log(log: &Log<()>) -> Answer {
     Answer::List(log.iter().map(|entry| number(entry.term.0)).collect())
 }

@@ -8,7 +8,7 @@ use switchyard_policies::detect::phi_accrual::{self, Accrual, FORMULAS};
 use switchyard_policies::detect::swim::{self, Belief, Status};
 use switchyard_policies::detect::{Detection, Method, Monitor as _};
 
-/// JSON has no infinite number.
+/// Converts `phi` to an answer. Infinity becomes a string, because JSON has no such number.
 fn phi_value(phi: f64) -> Answer {
     if phi == f64::INFINITY { word("Infinity") } else { Answer::Number(phi) }
 }
@@ -48,7 +48,7 @@ pub(crate) fn chen(case: &JsonInput) -> SolveResult {
     let Method::Heartbeats(mut monitor) = detector.method else { unreachable!("Chen's detector reads heartbeats") };
     let mut clock = Time::ZERO;
     let mut suspected = Vec::new();
-    let mut from = f64::MAX;
+    let mut suspected_from = f64::MAX;
     let deadlines = case.map_list("heartbeats", |heartbeat| {
         let row = heartbeat.as_row(2)?;
         let sent = Time(row[0].as_integer(0, (LONGEST / detector.period.0) as i64)? as u64 * detector.period.0);
@@ -56,12 +56,12 @@ pub(crate) fn chen(case: &JsonInput) -> SolveResult {
         if !monitor.on_heartbeat(sent, now) {
             return Ok(Answer::Null);
         }
-        suspected.extend((from < now.0 as f64).then(|| vec![millis(from), time(now)]));
-        from = monitor.deadline().max(now.0 as f64);
+        suspected.extend((suspected_from < now.0 as f64).then(|| vec![millis(suspected_from), time(now)]));
+        suspected_from = monitor.deadline().max(now.0 as f64);
         Ok(millis(monitor.deadline()))
     })?;
     suspected
-        .extend((from < case.read("untilMs", JsonInput::as_amount)? * 1e3).then(|| vec![millis(from), Answer::Null]));
+        .extend((suspected_from < case.read("untilMs", JsonInput::as_amount)? * 1e3).then(|| vec![millis(suspected_from), Answer::Null]));
     record([("deadlinesMs", Answer::List(deadlines)), ("suspected", list(suspected, Answer::List))])
 }
 
@@ -80,54 +80,54 @@ fn belief(status: &JsonInput, incarnation: &JsonInput) -> Result<Belief, Problem
 }
 
 pub(crate) fn swim(case: &JsonInput) -> SolveResult {
-    let me = case.text("self")?;
-    let mut tells = Vec::new();
+    let self_name = case.text("self")?;
+    let mut announcements = Vec::new();
     let mut members = BTreeMap::new();
-    let mut own = Belief { incarnation: case.read_or("incarnation", JsonInput::as_quantity, 0)?, ..Belief::default() };
+    let mut self_belief = Belief { incarnation: case.read_or("incarnation", JsonInput::as_quantity, 0)?, ..Belief::default() };
     for (name, member) in case.field("members", "an object")?.fields()? {
         members.insert(name, member.as_row(2).and_then(|row| belief(&row[0], &row[1]))?);
     }
     for message in case.list("messages")? {
         let row = message.as_row(3)?;
-        let about = row[1].as_text()?;
+        let subject = row[1].as_text()?;
         let rumour = belief(&row[0], &row[2])?;
-        if about != me {
-            let known = members.entry(about.to_owned()).or_insert(rumour);
-            *known = if rumour.overrides(*known) { rumour } else { *known };
-        } else if let Some(answer) = own.refutation(rumour).filter(|answer| answer.generation == 0) {
-            own = answer;
-            tells.push(vec![word("alive"), word(me), number(own.incarnation)]);
+        if subject != self_name {
+            let current = members.entry(subject.to_owned()).or_insert(rumour);
+            *current = if rumour.overrides(*current) { rumour } else { *current };
+        } else if let Some(answer) = self_belief.refutation(rumour).filter(|answer| answer.generation == 0) {
+            self_belief = answer;
+            announcements.push(vec![word("alive"), word(self_name), number(self_belief.incarnation)]);
         }
     }
-    let shown = |(name, it): (String, Belief)| {
-        (name, Answer::List(vec![word(STATUSES[it.status as usize]), number(it.incarnation)]))
+    let member_entry = |(name, belief): (String, Belief)| {
+        (name, Answer::List(vec![word(STATUSES[belief.status as usize]), number(belief.incarnation)]))
     };
     record([
-        ("members", Answer::Map(members.into_iter().map(shown).collect())),
-        ("incarnation", number(own.incarnation)),
-        ("tells", list(tells, Answer::List)),
+        ("members", Answer::Map(members.into_iter().map(member_entry).collect())),
+        ("incarnation", number(self_belief.incarnation)),
+        ("tells", list(announcements, Answer::List)),
     ])
 }
 
 pub(crate) fn gossip(case: &JsonInput) -> SolveResult {
-    let fail = case.read("failMs", JsonInput::as_millis)?;
-    let forget = case.read_or("forgetMs", JsonInput::as_millis, fail + fail)?;
+    let fail_timeout = case.read("failMs", JsonInput::as_millis)?;
+    let forget_timeout = case.read_or("forgetMs", JsonInput::as_millis, fail_timeout + fail_timeout)?;
     let mut clock = Time::ZERO;
     let mut table = BTreeMap::<String, Row>::new();
-    let mut looks = Vec::new();
+    let mut polls = Vec::new();
     for event in case.list("events")? {
         let event = event.as_row(2)?;
         let now = event[0].advance_clock(&mut clock)?;
         if event[1].value() == "look" {
-            looks.push(list(table.iter().filter(|(_, row)| row.is_alive(now, fail.min(forget))), |(name, _)| {
+            polls.push(list(table.iter().filter(|(_, row)| row.is_alive(now, fail_timeout.min(forget_timeout))), |(name, _)| {
                 word(name)
             }));
             continue;
         }
         for (name, counter) in event[1].fields()? {
             let counter = counter.as_u64()?;
-            table.entry(name).or_insert(Row { counter, renewed_at: now }).merge(counter, now, forget);
+            table.entry(name).or_insert(Row { counter, renewed_at: now }).merge(counter, now, forget_timeout);
         }
     }
-    record([("alive", Answer::List(looks))])
+    record([("alive", Answer::List(polls))])
 }

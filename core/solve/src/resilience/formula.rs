@@ -1,25 +1,25 @@
-//! What formulas say of amplification, closed loops and availability. Tests hold runs against them.
+//! Formulas for retry amplification, closed queueing networks and availability. Tests compare simulations against them.
 
 use super::{COUNT_MAX, JsonInput, Problem, SolveResult, list, number, record};
 use switchyard_policies::standby::markov::{Chain, YEAR_MINUTES};
 
-/// Layers that retry at once make calls until one succeeds, as one layer with the product of their attempts would.
+/// Computes retry amplification. Layers that retry immediately call until one call succeeds, like a single layer with the product of their attempts.
 pub(crate) fn amplification(case: &JsonInput) -> SolveResult {
-    let worst: f64 =
+    let max_calls: f64 =
         case.map_list("attempts", |layer| Ok(layer.as_integer(1, COUNT_MAX.into())? as f64))?.into_iter().product();
-    let one = case.read("failure", JsonInput::as_share)?;
-    let all = libm::pow(one, worst);
+    let p_failure = case.read("failure", JsonInput::as_share)?;
+    let p_all_fail = libm::pow(p_failure, max_calls);
     record([
-        ("worst", number(worst)),
-        ("expected", number(if one < 1.0 { (1.0 - all) / (1.0 - one) } else { worst })),
-        ("failure", number(all)),
+        ("worst", number(max_calls)),
+        ("expected", number(if p_failure < 1.0 { (1.0 - p_all_fail) / (1.0 - p_failure) } else { max_calls })),
+        ("failure", number(p_all_fail)),
     ])
 }
 
-/// Exact mean value analysis (Reiser and Lavenberg 1980).
+/// Solves a closed network by exact mean value analysis (Reiser and Lavenberg 1980).
 pub(crate) fn closed(case: &JsonInput) -> SolveResult {
-    let stations = case.map_list("stations", |it| {
-        Ok((it.read("demand", JsonInput::as_amount)?, it.read_or("delay", JsonInput::as_flag, false)?))
+    let stations = case.map_list("stations", |station| {
+        Ok((station.read("demand", JsonInput::as_amount)?, station.read_or("delay", JsonInput::as_flag, false)?))
     })?;
     let think = case.read_or("thinkTime", JsonInput::as_amount, 0.0)?;
     let mut queues = vec![0.0; stations.len()];
@@ -33,8 +33,8 @@ pub(crate) fn closed(case: &JsonInput) -> SolveResult {
         throughput = clients as f64 / (response + think);
         queues.iter_mut().for_each(|residence| *residence *= throughput);
     }
-    let bottleneck = stations.iter().filter(|station| !station.1).map(|station| station.0).reduce(f64::max);
-    let cycle = stations.iter().map(|station| station.0).sum::<f64>() + think;
+    let bottleneck = stations.iter().filter(|(_, is_delay)| !is_delay).map(|(demand, _)| *demand).reduce(f64::max);
+    let cycle = stations.iter().map(|(demand, _)| *demand).sum::<f64>() + think;
     record([
         ("throughput", number(throughput)),
         ("responseTime", number(response)),
@@ -74,7 +74,7 @@ pub(crate) fn n_plus_m(case: &JsonInput) -> SolveResult {
     record([("mttf", number(Chain { spare_failure, ..cold }.mttf()))])
 }
 
-/// Independent units are a chain with hot spares and a crew for each.
+/// Computes the availability of `k` out of `n` independent units, as a Markov chain with hot spares and one repair crew per unit.
 pub(crate) fn k_of_n(case: &JsonInput) -> SolveResult {
     let units = case.integer("n", 1, COUNT_MAX.into())? as u32;
     let up = case.read("A", JsonInput::as_share)?;

@@ -1,4 +1,4 @@
-//! Scripts for gobreaker, whose times are seconds. The answer has the state and the counts after each entry of `calls`.
+//! Exercises on the Go circuit breaker `gobreaker`, with times in seconds. The answer has the state and the counts after each entry of `calls`.
 //!
 //! An entry is a text (`fail`, `succeed x5`, `succeed and fail`, `advance 60 s + 1 ns`), a list that begins with one, or
 //! `[second, text]`.
@@ -11,7 +11,7 @@ use switchyard_base::policy::{Policy, Value};
 use switchyard_policies::guard::consecutive_breaker::Breaker;
 use switchyard_policies::guard::{Ended, Gate as _, Guard};
 
-/// The most times that one entry repeats.
+/// The maximum repeat count of one entry.
 const REPEATS_MAX: u32 = 10_000;
 
 pub(crate) fn solve(case: &JsonInput) -> SolveResult {
@@ -39,8 +39,8 @@ pub(crate) fn solve(case: &JsonInput) -> SolveResult {
     record([("states", list(states, word)), ("counts", Answer::List(counts))])
 }
 
-fn seconds(given: &JsonInput) -> Result<Duration, Problem> {
-    Ok(Duration((given.as_within(0.0, 1e9)? * 1e6).round() as u64))
+fn seconds(input: &JsonInput) -> Result<Duration, Problem> {
+    Ok(Duration((input.as_within(0.0, 1e9)? * 1e6).round() as u64))
 }
 
 fn read_policy(config: &JsonInput) -> Result<Policy<Guard>, Problem> {
@@ -49,15 +49,15 @@ fn read_policy(config: &JsonInput) -> Result<Policy<Guard>, Problem> {
             .with("wait", Value::Duration(config.read_or("timeout", seconds, Duration::from_secs(60))?))
             .with("interval", Value::Duration(config.read_or("interval", seconds, Duration::ZERO)?));
     let Some(rule) = config.optional("ready_to_trip")? else { return Ok(policy) };
-    let wrong = || rule.mismatch("\"consecutive failures > 5\" or \"requests >= 3 and failure ratio >= 0.6\"");
+    let invalid_rule = || rule.mismatch("\"consecutive failures > 5\" or \"requests >= 3 and failure ratio >= 0.6\"");
     let bounds: Vec<_> = rule.as_text()?.split('>').skip(1).collect();
-    for (place, bound) in Some(&bounds).filter(|it| (1..=2).contains(&it.len())).ok_or_else(wrong)?.iter().enumerate() {
-        let value: f64 = bound.split([' ', '=', ',', '&', ')']).find_map(|word| word.parse().ok()).ok_or_else(wrong)?;
-        let set = match place {
+    for (index, bound) in Some(&bounds).filter(|bounds| (1..=2).contains(&bounds.len())).ok_or_else(invalid_rule)?.iter().enumerate() {
+        let value: f64 = bound.split([' ', '=', ',', '&', ')']).find_map(|word| word.parse().ok()).ok_or_else(invalid_rule)?;
+        let result = match index {
             0 => policy.set("failures", Value::Integer((value as i64).saturating_sub(bound.starts_with('=').into()))),
             _ => policy.set("ratio", Value::Real(value)),
         };
-        set.map_err(|_| wrong())?;
+        result.map_err(|_| invalid_rule())?;
     }
     Ok(policy)
 }
@@ -67,7 +67,7 @@ fn step(breaker: &mut Breaker, now: &mut Time, text: &str) -> Option<()> {
         for length in lengths.split('(').next()?.split('+').map(str::trim) {
             let (amount, name) = length.split_at(length.find(char::is_alphabetic)?);
             let amount: f64 = amount.trim().parse().ok()?;
-            // A nanosecond more than the timeout has to be more than the timeout.
+            // Round nanoseconds up, so that the timeout plus 1 ns exceeds the timeout.
             *now = *now
                 + Duration(
                     if name == "ns" { (amount / 1e3).ceil() } else { (amount * unit(name)? * 1e6).round() } as u64
@@ -77,8 +77,8 @@ fn step(breaker: &mut Breaker, now: &mut Time, text: &str) -> Option<()> {
         return Some(());
     }
     let words = || text.split([' ', ',', '(', ')']);
-    let outcome = |word| ["fail", "failure", "succeed", "success", "ok"].iter().position(|known| *known == word);
-    let outcomes: Vec<_> = words().filter_map(outcome).map(|place| place >= 2).take(100).collect();
+    let outcome = |word| ["fail", "failure", "succeed", "success", "ok"].iter().position(|candidate| *candidate == word);
+    let outcomes: Vec<_> = words().filter_map(outcome).map(|index| index >= 2).take(100).collect();
     let times = words().find_map(|word| word.strip_prefix('x')?.parse().ok()).unwrap_or(1);
     (times <= REPEATS_MAX && !outcomes.is_empty()).then_some(())?;
     for ok in outcomes.repeat(times as usize) {

@@ -6,10 +6,10 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::order::Gather as _;
 use switchyard_policies::guard::{Call, Circuit, Ended, Gate, Guard, Permit, envoy_budget, gradient, grpc_budget};
 
-/// The most requests and retries of one case.
+/// The maximum number of requests and retries in one case.
 const CALLS_MAX: u32 = 10_000_000;
 
-/// Asks a guard, and charges it if it permits.
+/// Returns whether `gate` permits a call, and if so records the call as sent.
 pub(super) fn try_send(gate: &mut dyn Gate, now: Time, retry: bool) -> bool {
     let call = Call { now, retry, ..Call::default() };
     let permitted = gate.permit(&call) == Permit::Send;
@@ -32,13 +32,13 @@ fn finagle(case: &JsonInput) -> SolveResult {
     .build();
     let mut clock = Time::ZERO;
     let mut granted = Vec::new();
-    let mut left = i64::from(CALLS_MAX);
+    let mut calls_left = i64::from(CALLS_MAX);
     for op in case.list("ops")? {
         let op = op.as_row(3)?;
         let now = op[0].advance_clock(&mut clock)?;
         let retry = op[1].as_one_of(&["request", "retry"])? == 1;
-        let calls = op[2].as_integer(0, left)?;
-        left -= calls;
+        let calls = op[2].as_integer(0, calls_left)?;
+        calls_left -= calls;
         let sent = (0..calls).take_while(|_| try_send(&mut *gate, now, retry)).count();
         granted.extend(retry.then_some(sent as f64));
     }
@@ -50,14 +50,14 @@ fn grpc(case: &JsonInput) -> SolveResult {
         read_leaf_policy::<Guard>("grpc_budget", Some(case), "maxTokens:tokens tokenRatio:ratio")?.values(),
     );
     let now = Time::ZERO;
-    let mut may = Vec::new();
+    let mut may_retry = Vec::new();
     let tokens = case.map_list("outcomes", |outcome| {
         let ok = outcome.as_one_of(&["ok", "fail"])? == 0;
         gate.on_ended(&Ended { sent: now, now, ok, in_flight: 1 });
-        may.extend((!ok).then(|| try_send(&mut gate, now, true)));
+        may_retry.extend((!ok).then(|| try_send(&mut gate, now, true)));
         Ok(f64::from(gate.tokens) / 1e3)
     })?;
-    record([("tokens", list(tokens, number)), ("mayRetry", list(may, Answer::Flag))])
+    record([("tokens", list(tokens, number)), ("mayRetry", list(may_retry, Answer::Flag))])
 }
 
 fn envoy(case: &JsonInput) -> SolveResult {
@@ -86,16 +86,16 @@ pub(crate) fn breaker(case: &JsonInput) -> SolveResult {
             call.get(2).map_or(Ok(Duration::ZERO), JsonInput::as_millis)?,
         ))
     })?;
-    // At one instant ends, which are `false`, come before starts.
-    let mut due: BTreeSet<_> = calls.iter().enumerate().map(|(place, call)| (call.0, true, place)).gather();
+    // Events are (time, is_start, call index), so ends sort before starts at the same time.
+    let mut events: BTreeSet<_> = calls.iter().enumerate().map(|(index, call)| (call.0, true, index)).gather();
     let mut permitted = Vec::new();
     let mut changes = Vec::new();
     let mut state = Circuit::Closed;
-    while let Some((now, starts, place)) = due.pop_first() {
-        let (sent, ok, took) = calls[place];
-        if starts {
+    while let Some((now, is_start, index)) = events.pop_first() {
+        let (sent, ok, latency) = calls[index];
+        if is_start {
             permitted.push(try_send(&mut *gate, now, false));
-            due.extend(permitted[place].then_some((now + took, false, place)));
+            events.extend(permitted[index].then_some((now + latency, false, index)));
         } else {
             gate.on_ended(&Ended { sent, now, ok, in_flight: 1 });
         }

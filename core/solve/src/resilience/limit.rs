@@ -1,4 +1,4 @@
-//! Rate limits and the management of queues.
+//! Exercises on rate limiters and active queue management.
 
 use super::{Answer, JsonInput, Problem, SolveResult, list, millis, number, read_leaf_policy, record, time};
 use switchyard_base::clock::Time;
@@ -26,20 +26,20 @@ pub(crate) fn token_bucket(case: &JsonInput) -> SolveResult {
 
 pub(crate) fn leaky_bucket(case: &JsonInput) -> SolveResult {
     let mut bucket = read_leaf_policy::<Admit>("leaky_bucket", Some(case), "!ratePerSec:rate !queue:queue")?.build();
-    let leaves = |now| {
+    let departure = |now| {
         bucket.admit(&Arrival { now, ..Arrival::default() }).map_or(Answer::Null, |delay| millis(now.0 as f64 + delay))
     };
-    record([("leavesMs", list(times(case, "arrivals")?, leaves))])
+    record([("leavesMs", list(times(case, "arrivals")?, departure))])
 }
 
 pub(crate) fn gcra(case: &JsonInput) -> SolveResult {
     let mut gcra = Gcra::new(
         read_leaf_policy::<Admit>("gcra", Some(case), "!intervalMs:interval !toleranceMs:tolerance")?.values(),
     );
-    let early: Vec<_> = times(case, "arrivals")?.into_iter().map(|now| gcra.arrive(now).0 as f64).collect();
+    let early_by: Vec<_> = times(case, "arrivals")?.into_iter().map(|now| gcra.arrive(now).0 as f64).collect();
     record([
-        ("allowed", list(&early, |early| Answer::Flag(*early == 0.0))),
-        ("retryAfterMs", list(early, millis)),
+        ("allowed", list(&early_by, |early_by| Answer::Flag(*early_by == 0.0))),
+        ("retryAfterMs", list(early_by, millis)),
         ("theoreticalArrivalMs", time(gcra.theoretical_arrival)),
     ])
 }

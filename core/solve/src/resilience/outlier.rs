@@ -6,7 +6,7 @@ use switchyard_base::ids::NodeId;
 use switchyard_base::policy::Value;
 use switchyard_policies::heal::{Heal, Remedy, Signal, replay, success_rate::SuccessRate};
 
-/// The most sweeps times hosts.
+/// The limit on the number of ejection sweeps times the number of hosts.
 const EFFORT_MAX: u64 = 10_000_000;
 
 pub(crate) fn script(case: &JsonInput) -> SolveResult {
@@ -42,8 +42,8 @@ pub(crate) fn success_rate(case: &JsonInput) -> SolveResult {
         .with("deviations", Value::Real(deviations));
     let counts = case.map_list("hosts", |host| {
         let row = host.as_row(2)?;
-        let all = row[0].as_integer(0, u32::MAX.into())?;
-        Ok((all as u32, (all - row[1].as_integer(0, all)?) as u32))
+        let requests = row[0].as_integer(0, u32::MAX.into())?;
+        Ok((requests as u32, (requests - row[1].as_integer(0, requests)?) as u32))
     })?;
     let (threshold, ejected) = SuccessRate::new(policy.values()).outliers(&counts).unzip();
     record([

@@ -18,19 +18,19 @@ pub(crate) fn schedule(case: &JsonInput) -> SolveResult {
     }
     let schedule = policy.build();
     let deadline = case.read_or("deadlineMs", JsonInput::as_amount, f64::INFINITY)? * 1e3;
-    let took = |attempt: usize| match case.optional("tookMs")? {
-        Some(each) if each.value().is_array() => each.as_row(attempt + 1)?[attempt].as_amount(),
-        all => all.map_or(Ok(0.0), |all| all.as_amount()),
+    let attempt_duration = |attempt: usize| match case.optional("tookMs")? {
+        Some(per_attempt) if per_attempt.value().is_array() => per_attempt.as_row(attempt + 1)?[attempt].as_amount(),
+        common => common.map_or(Ok(0.0), |common| common.as_amount()),
     };
     let draws = case.read_or("draws", JsonInput::items, Vec::new())?;
     let mut delays = Vec::new();
     let mut starts = vec![0.0];
     loop {
-        let made = delays.len();
-        let now = deadline.min(starts[made] + took(made)? * 1e3);
-        let draw = draws.get(made).map_or(Ok(0.0), JsonInput::as_share)?;
+        let retries = delays.len();
+        let now = deadline.min(starts[retries] + attempt_duration(retries)? * 1e3);
+        let draw = draws.get(retries).map_or(Ok(0.0), JsonInput::as_share)?;
         let Some(delay) =
-            schedule.delay(Turn { retry: made as u32 + 1, previous: delays.last().copied(), draw }, deadline - now)
+            schedule.delay(Turn { retry: retries as u32 + 1, previous: delays.last().copied(), draw }, deadline - now)
         else {
             return record([
                 ("delaysMs", list(delays, millis)),
@@ -38,7 +38,7 @@ pub(crate) fn schedule(case: &JsonInput) -> SolveResult {
                 ("gaveUpMs", millis(now)),
             ]);
         };
-        if kind >= 2 && made >= draws.len() {
+        if kind >= 2 && retries >= draws.len() {
             return Err(case.problem_at("draws", "expected one for each retry"));
         }
         delays.push(delay);
@@ -60,12 +60,12 @@ pub(crate) fn hedge(case: &JsonInput) -> SolveResult {
         .set("attempts", Value::Integer(copies.len() as i64))
         .map_err(|message| case.problem_at("answers", message))?;
     let schedule = policy.build();
-    // In flight: when each copy ends, whether it fails, its number.
     let mut sent = Vec::new();
+    // Entries are (end time, whether the copy fails, copy index).
     let mut in_flight = std::collections::BTreeSet::new();
     let mut next = Some(Time::ZERO);
     let mut failed_at = None;
-    let won = loop {
+    let winner = loop {
         let first_end = in_flight.first().map_or(Time::NEVER, |copy: &(Time, bool, usize)| copy.0);
         if let Some(now) = failed_at.take().or(next.filter(|next| *next < first_end)) {
             in_flight.insert((now + copies[sent.len()].0, copies[sent.len()].1, sent.len()));
@@ -81,18 +81,18 @@ pub(crate) fn hedge(case: &JsonInput) -> SolveResult {
             first => break first,
         }
     };
-    let losers = (0..sent.len()).filter(|copy| won.is_none_or(|won| won.2 != *copy));
+    let losers = (0..sent.len()).filter(|copy| winner.is_none_or(|(_, _, index)| index != *copy));
     let wasted: Duration =
-        losers.map(|copy| copies[copy].0.min(won.map_or(Time::NEVER, |won| won.0).since(sent[copy]))).sum();
+        losers.map(|copy| copies[copy].0.min(winner.map_or(Time::NEVER, |(end, ..)| end).since(sent[copy]))).sum();
     record([
         ("sentMs", list(sent, time)),
-        ("answeredMs", won.map_or(Answer::Null, |won| time(won.0))),
-        ("winner", won.map_or(Answer::Null, |won| number(won.2 as f64))),
+        ("answeredMs", winner.map_or(Answer::Null, |(end, ..)| time(end))),
+        ("winner", winner.map_or(Answer::Null, |(_, _, index)| number(index as f64))),
         ("wastedMs", millis(wasted.0 as f64)),
     ])
 }
 
-/// Runs a world with a layer for each hop.
+/// Simulates a call chain with one service tier per hop.
 pub(crate) fn deadline(case: &JsonInput) -> SolveResult {
     let mut world = World::new(&chain(case)?).map_err(|problem| case.problem(problem.message))?;
     let mut trace = Trace::new(10_000);
@@ -121,21 +121,21 @@ pub(crate) fn deadline(case: &JsonInput) -> SolveResult {
     ])
 }
 
-/// Each hop has a worker, which is frozen until the hop's time in the queue is over.
+/// Builds the chain's scenario. Each hop has one worker, which is paused until the hop's queueing time has passed.
 fn chain(case: &JsonInput) -> Result<Scenario, Problem> {
     let client = Client { propagate: case.field("propagated", "true or false")?.as_flag()?, ..Client::default() };
     let policies = Policies { client: Some(client), ..Policies::default() };
     let mut scenario = Scenario { version: VERSION, policies, ..Scenario::default() };
     let hops = case.field("hops", "a list")?.as_row(1)?;
     let mut now = Time::ZERO;
-    for (place, hop) in hops.iter().enumerate() {
+    for (index, hop) in hops.iter().enumerate() {
         let hop = hop.as_row(2)?;
-        let name = format!("w{}", place + 1);
+        let name = format!("w{}", index + 1);
         let begins = now + hop[0].as_millis()?;
         let work = hop[1].as_millis()?;
-        let calls = (place + 1 < hops.len()).then(|| format!("w{}", place + 2));
+        let calls = (index + 1 < hops.len()).then(|| format!("w{}", index + 2));
         let source = Source { class: name.clone(), nodes: vec![name.clone()], calls, ..Source::default() };
-        scenario.workload.push(match place {
+        scenario.workload.push(match index {
             0 => Source {
                 tasks: vec![TaskSpec { work, ..TaskSpec::default() }],
                 timeout: Some(case.read("budgetMs", JsonInput::as_millis)?),

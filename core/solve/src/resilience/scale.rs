@@ -9,7 +9,7 @@ use switchyard_policies::scale::expander::{Expander, Offer, Packing, Size};
 use switchyard_policies::scale::unneeded::{self, Rule, Unneeded};
 use switchyard_policies::scale::vertical;
 
-/// The most recommendations, pools or policies of a case.
+/// The maximum length of a list in a case, and the maximum number of pods.
 const LIST_MAX: usize = 10_000;
 
 impl JsonInput<'_> {
@@ -25,7 +25,7 @@ impl JsonInput<'_> {
         Ok(self.as_integer(i32::MIN.into(), i32::MAX.into())? as i32)
     }
 
-    /// A list of a length that every rule gets through quickly.
+    /// Reads the list `key`, with at most `LIST_MAX` entries so that solving stays fast.
     pub(super) fn short_list(&self, key: &str) -> Result<Vec<Self>, Problem> {
         Some(self.list(key)?)
             .filter(|list| list.len() <= LIST_MAX)
@@ -33,7 +33,7 @@ impl JsonInput<'_> {
     }
 }
 
-/// `replicas`, `min`, `max`, `syncS`, `recommended`, `up`, `down` → `replicas` after each recommendation.
+/// Computes the horizontal autoscaler's `replicas` after each recommendation, from `replicas`, `min`, `max`, `syncS`, `recommended`, `up` and `down`.
 pub(crate) fn hpa_over_time(case: &JsonInput) -> SolveResult {
     let mut replicas = case.read("replicas", JsonInput::as_quantity)?;
     let min = case.read_or("min", JsonInput::as_quantity, 1)?;
@@ -52,12 +52,12 @@ pub(crate) fn hpa_over_time(case: &JsonInput) -> SolveResult {
 }
 
 fn behavior(case: &JsonInput, key: &str, mut behavior: Behavior) -> Result<Behavior, Problem> {
-    let Some(given) = case.optional(key)? else { return Ok(behavior) };
-    behavior.stabilization = given.read_or("windowS", JsonInput::as_seconds, behavior.stabilization)?;
-    let select = given.read_or("select", |it| it.as_one_of(&["max", "min", "disabled"]), 0)?;
+    let Some(input) = case.optional(key)? else { return Ok(behavior) };
+    behavior.stabilization = input.read_or("windowS", JsonInput::as_seconds, behavior.stabilization)?;
+    let select = input.read_or("select", |field| field.as_one_of(&["max", "min", "disabled"]), 0)?;
     behavior.select = [Select::Max, Select::Min, Select::Disabled][select];
-    if let Some(policies) = given.optional("policies")? {
-        behavior.policies = given.map_list("policies", |policy| {
+    if let Some(policies) = input.optional("policies")? {
+        behavior.policies = input.map_list("policies", |policy| {
             let row = policy.as_row(3)?;
             let kind = [PolicyKind::Pods, PolicyKind::Percent][row[0].as_one_of(&["pods", "percent"])?];
             Ok(Policy { kind, value: row[1].as_quantity()?, period: row[2].as_seconds()? })
@@ -69,23 +69,23 @@ fn behavior(case: &JsonInput, key: &str, mut behavior: Behavior) -> Result<Behav
     Ok(behavior)
 }
 
-/// `p50`, `p90`, `p95`, `historyDays`, `samples`, `marginFraction`, `minimum`, `containers` → `target` and its bounds.
+/// Computes the vertical autoscaler's `target` and its bounds from `p50`, `p90`, `p95`, `historyDays`, `samples`, `marginFraction`, `minimum` and `containers`.
 pub(crate) fn vpa(case: &JsonInput) -> SolveResult {
     let usage = |key| case.read(key, JsonInput::as_amount);
     let confidence = vertical::confidence(case.positive("historyDays")?, case.positive("samples")?);
     let margin = case.read_or("marginFraction", JsonInput::as_amount, vertical::MARGIN)?;
     let containers = case.read_or("containers", JsonInput::as_positive_count, 1)?;
     let minimum = case.read_or("minimum", JsonInput::as_amount, 0.0)? / f64::from(containers);
-    let found = vertical::recommend([usage("p50")?, usage("p90")?, usage("p95")?], confidence, margin, minimum);
-    let [target, lower, upper] = [found.target, found.lower, found.upper].map(Answer::Exact);
+    let recommendation = vertical::recommend([usage("p50")?, usage("p90")?, usage("p95")?], confidence, margin, minimum);
+    let [target, lower, upper] = [recommendation.target, recommendation.lower, recommendation.upper].map(Answer::Exact);
     record([("target", target), ("lowerBound", lower), ("upperBound", upper)])
 }
 
-/// `pods`, `pools`, `expander` → `nodes` that each pool would add, and the `pick`.
+/// Computes the `nodes` that each of `pools` would add for `pods`, and the `pick` of the `expander`.
 pub(crate) fn nodes_up(case: &JsonInput) -> SolveResult {
     use Expander::{LeastNodes, LeastWaste, MostPods, Price, Priority};
-    let size = |given: &JsonInput| -> Result<Size, Problem> {
-        let milli = |key| Ok((given.read(key, JsonInput::as_amount)? * 1e3).round() as u64);
+    let size = |input: &JsonInput| -> Result<Size, Problem> {
+        let milli = |key| Ok((input.read(key, JsonInput::as_amount)? * 1e3).round() as u64);
         Ok([milli("cpu")?, milli("memory")?, 0])
     };
     let names = ["least-waste", "most-pods", "least-nodes", "priority", "price"];
@@ -109,31 +109,31 @@ pub(crate) fn nodes_up(case: &JsonInput) -> SolveResult {
         let price = if expander == Price { pool.read("price", JsonInput::as_amount)? } else { 0.0 };
         offers.push(Offer { packing, priority: pool.read_or("priority", JsonInput::as_priority, 0)?, price });
     }
-    let pick = expander.pick(&offers, &mut Rng::stream(0, "expander")).map(|place| pools[place].text("name"));
+    let pick = expander.pick(&offers, &mut Rng::stream(0, "expander")).map(|index| pools[index].text("name"));
     record([("nodes", Answer::Map(nodes)), ("pick", pick.transpose()?.map_or(Answer::Null, word))])
 }
 
-/// `looks`, `threshold`, `unneededS`, `delayAfterAddS`, `lastAddS` → which nodes are `removed`, and when.
+/// Computes which nodes are `removed` and when, from the polls in `looks` and from `threshold`, `unneededS`, `delayAfterAddS` and `lastAddS`.
 pub(crate) fn nodes_down(case: &JsonInput) -> SolveResult {
-    let usual = Rule::default();
+    let defaults = Rule::default();
     let rule = Rule {
-        threshold: case.read_or("threshold", JsonInput::as_share, usual.threshold)?,
-        unneeded: case.read_or("unneededS", JsonInput::as_seconds, usual.unneeded)?,
-        delay_after_add: case.read_or("delayAfterAddS", JsonInput::as_seconds, usual.delay_after_add)?,
+        threshold: case.read_or("threshold", JsonInput::as_share, defaults.threshold)?,
+        unneeded: case.read_or("unneededS", JsonInput::as_seconds, defaults.unneeded)?,
+        delay_after_add: case.read_or("delayAfterAddS", JsonInput::as_seconds, defaults.delay_after_add)?,
     };
-    let last_add = case.read_or("lastAddS", |it| Ok(Some(Time::ZERO + it.as_seconds()?)), None)?;
-    // A node that a look does not list starts anew. Both lists are in the order of names.
+    let last_add = case.read_or("lastAddS", |field| Ok(Some(Time::ZERO + field.as_seconds()?)), None)?;
+    // A node that is missing from a poll loses its unneeded time. `tracked` and `removed_names` are sorted by name.
     let mut clock = Time::ZERO;
-    let mut known = Vec::<(String, Unneeded)>::new();
-    let mut gone = Vec::new();
+    let mut tracked = Vec::<(String, Unneeded)>::new();
+    let mut removed_names = Vec::new();
     let mut removed = Vec::new();
-    for look in case.list("looks")? {
-        let row = look.as_row(2)?;
+    for poll in case.list("looks")? {
+        let row = poll.as_row(2)?;
         let now = Time::ZERO + row[0].as_seconds()?;
         if now < std::mem::replace(&mut clock, now) {
             return Err(row[0].mismatch("a time not before the last one"));
         }
-        let before = std::mem::take(&mut known);
+        let before = std::mem::take(&mut tracked);
         for (name, node) in row[1].fields()? {
             let pair = |key| {
                 let row = node.field(key, "a list")?.as_row(2)?;
@@ -142,20 +142,20 @@ pub(crate) fn nodes_down(case: &JsonInput) -> SolveResult {
             let utilisation = unneeded::utilisation([pair("cpu")?, pair("memory")?]);
             let movable = node.read_or("movable", JsonInput::as_flag, true)?;
             let mut since =
-                before.binary_search_by(|it| it.0.cmp(&name)).map_or(Unneeded::default(), |at| before[at].1);
+                before.binary_search_by(|entry| entry.0.cmp(&name)).map_or(Unneeded::default(), |index| before[index].1);
             if rule.observe(&mut since, (now, last_add), utilisation, || movable)
-                && let Err(place) = gone.binary_search(&name)
+                && let Err(index) = removed_names.binary_search(&name)
             {
                 removed.push(Answer::List(vec![number(now.as_secs_f64()), word(&name)]));
-                gone.insert(place, name.clone());
+                removed_names.insert(index, name.clone());
             }
-            known.push((name, since));
+            tracked.push((name, since));
         }
     }
     record([("removed", Answer::List(removed))])
 }
 
-/// `scheme`, `from`, `to`, and `slots` for that scheme → the share of keys that is `moved`.
+/// Computes the fraction of keys `moved` under `scheme` when the node count changes from `from` to `to`. The scheme `slots` also needs the field `slots`.
 pub(crate) fn data_moved(case: &JsonInput) -> SolveResult {
     let from = case.read("from", JsonInput::as_positive_count)?;
     let to = case.read("to", JsonInput::as_positive_count)?;

@@ -1,6 +1,6 @@
-//! What is proved of balancers: how few keys move, how even the loads are, what a second choice is worth.
+//! Tests of proven properties of load balancers: how few keys move, how even the loads are, and the benefit of a second choice.
 //!
-//! Figures are those of the papers that the leaves cite.
+//! The expected values come from the papers that the policies cite.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -17,8 +17,8 @@ use switchyard_solve::solve;
 use switchyard_trace::trace::Fingerprint;
 use switchyard_world::world::World;
 
-/// A balancer by itself.
-struct Bench {
+/// A balancer outside a simulation.
+/*>>Harness*/ struct Bench {
     balancer: Box<dyn Balancer>,
     rng: Rng,
 }
@@ -46,49 +46,49 @@ fn nodes(count: u16) -> Vec<NodeState> {
     (0..count).map(|id| NodeState::idle(NodeId(id), format!("backend-{id}"), 1)).collect()
 }
 
-fn without(nodes: &[NodeState], gone: usize) -> Vec<NodeState> {
+fn without(nodes: &[NodeState], removed: usize) -> Vec<NodeState> {
     let mut nodes = nodes.to_vec();
-    nodes[gone].removed = true;
-    nodes[gone].up = false;
-    nodes[gone].eligible = false;
+    nodes[removed].removed = true;
+    nodes[removed].up = false;
+    nodes[removed].eligible = false;
     nodes
 }
 
 const KEYS: u32 = 4_000;
 
-fn homes(policy: &str, nodes: &[NodeState]) -> Vec<usize> {
-    let mut bench = Bench::new(policy);
-    (0..KEYS).map(|key| bench.pick(key, nodes)).collect()
+/*>>key_owners*/ fn homes(policy: &str, nodes: &[NodeState]) -> Vec<usize> {
+    let mut harness = Bench::new(policy);
+    (0..KEYS).map(|key| harness.pick(key, nodes)).collect()
 }
 
-/// The moves of keys from one place to another, as shares of all: those that had to or may, and the others.
-fn moves(before: &[usize], after: &[usize], may: impl Fn(usize, usize) -> bool) -> (f64, f64) {
+/// Returns the fractions of all keys that changed node: first the moves that `is_allowed` accepts, then the others.
+fn moves(before: &[usize], after: &[usize], is_allowed: impl Fn(usize, usize) -> bool) -> (f64, f64) {
     let share = |wanted: bool| {
-        let moved = before.iter().zip(after).filter(|(a, b)| a != b && may(**a, **b) == wanted);
+        let moved = before.iter().zip(after).filter(|(a, b)| a != b && is_allowed(**a, **b) == wanted);
         moved.count() as f64 / f64::from(KEYS)
     };
     (share(true), share(false))
 }
 
-fn near(seen: f64, expected: f64, samples: f64) -> bool {
-    (seen - expected).abs() < 4.5 * (expected * (1.0 - expected) / samples).sqrt() + 1e-9
+fn near(actual: f64, expected: f64, samples: f64) -> bool {
+    (actual - expected).abs() < 4.5 * (expected * (1.0 - expected) / samples).sqrt() + 1e-9
 }
 
 /// Karger et al. (1997); Thaler and Ravishankar (1996); Lamping and Veach (2014).
 #[test]
-fn one_of_n_that_leaves_moves_its_own_keys_only_and_one_that_comes_takes_its_share() {
+fn consistent_hashing_moves_only_the_keys_of_the_changed_node() {
     for n in [2_u16, 5, 10, 20] {
         let all = nodes(n);
-        let more = nodes(n + 1);
+        let grown = nodes(n + 1);
         for policy in ["ketama", "rendezvous", "jump_hash"] {
             let before = homes(policy, &all);
-            // Only the last bucket of jump hash can go.
-            let gone = usize::from(if policy == "jump_hash" { n - 1 } else { n / 2 });
-            let (forced, others) = moves(&before, &homes(policy, &without(&all, gone)), |from, _| from == gone);
-            let (taken, shuffled) = moves(&before, &homes(policy, &more), |_, to| to == usize::from(n));
+            // Jump hash can only remove the last bucket.
+            let removed = usize::from(if policy == "jump_hash" { n - 1 } else { n / 2 });
+            let (forced, others) = moves(&before, &homes(policy, &without(&all, removed)), |from, _| from == removed);
+            let (taken, shuffled) = moves(&before, &homes(policy, &grown), |_, to| to == usize::from(n));
             assert_eq!(others, 0.0, "{policy} {n}");
             assert_eq!(shuffled, 0.0, "{policy} {n}");
-            // Points on a ring are random too: 160 of them are off by about 8 percent.
+            // Ring points are random too: with 160 points, a node's share deviates by about 8 percent.
             let spread = if policy == "ketama" { 0.35 / f64::from(n) } else { 0.0 };
             let leave = 1.0 / f64::from(n);
             let join = 1.0 / f64::from(n + 1);
@@ -99,16 +99,16 @@ fn one_of_n_that_leaves_moves_its_own_keys_only_and_one_that_comes_takes_its_sha
 }
 
 #[test]
-fn a_ring_of_a_size_and_a_table_move_a_few_keys_more_and_a_modulus_nearly_all() {
+fn ring_hash_and_maglev_move_few_extra_keys_but_modulo_moves_most() {
     let all = nodes(10);
-    let extra = |policy: &str, gone: usize| {
-        moves(&homes(policy, &all), &homes(policy, &without(&all, gone)), |from, _| from == gone).1
+    let extra = |policy: &str, removed: usize| {
+        moves(&homes(policy, &all), &homes(policy, &without(&all, removed)), |from, _| from == removed).1
     };
     assert!((0.0001..0.005).contains(&extra("maglev", 5)), "{}", extra("maglev", 5));
     assert!((0.01..0.15).contains(&extra("ring_hash", 5)), "{}", extra("ring_hash", 5));
-    let (stayed, _) = moves(&homes("modulo_hash", &all), &homes("modulo_hash", &without(&all, 9)), |_, _| true);
-    assert!(near(stayed, 0.9, KEYS.into()), "{stayed}");
-    // Believed down, a node keeps its points on the ring: then no other key moves.
+    let (moved_share, _) = moves(&homes("modulo_hash", &all), &homes("modulo_hash", &without(&all, 9)), |_, _| true);
+    assert!(near(moved_share, 0.9, KEYS.into()), "{moved_share}");
+    // A node that is only marked down keeps its ring points, so no other key moves.
     let mut down = all.clone();
     down[5].up = false;
     down[5].eligible = false;
@@ -136,10 +136,10 @@ fn spread(table: &[usize], hosts: usize) -> (usize, usize) {
     (*counts.iter().min().unwrap(), *counts.iter().max().unwrap())
 }
 
-/// Eisenbud et al. (2016), section 5.3, measured with xxHash64: slots that changed hands though their host stayed.
+/// Repeats the experiment of Eisenbud et al. (2016), section 5.3, with xxHash64. `extra` is the fraction of slots reassigned although their host remained.
 #[test]
 fn maglev_moves_as_little_as_was_measured() {
-    for (n, size, least, most, gone, extra) in [
+    for (n, size, min, max, removed, extra) in [
         (5, 1_009, 201, 202, 2, 0.016848),
         (10, 1_009, 100, 101, 5, 0.025768),
         (10, 65_537, 6_553, 6_554, 5, 0.001938),
@@ -148,21 +148,21 @@ fn maglev_moves_as_little_as_was_measured() {
     ] {
         let hosts: Vec<_> = (0..n).map(|host| format!("backend-{host}")).collect();
         let before = table(&hosts, size);
-        assert_eq!(spread(&before, n), (least, most));
+        assert_eq!(spread(&before, n), (min, max));
         let mut rest = hosts.clone();
-        rest.remove(gone);
-        let after = table(&rest, size).into_iter().map(|host| host + usize::from(host >= gone));
-        let moved = before.iter().zip(after).filter(|(a, b)| **a != *b && **a != gone).count();
+        rest.remove(removed);
+        let after = table(&rest, size).into_iter().map(|host| host + usize::from(host >= removed));
+        let moved = before.iter().zip(after).filter(|(a, b)| **a != *b && **a != removed).count();
         assert!((moved as f64 / size as f64 - extra).abs() < 1e-6, "{n} {size}: {moved}");
     }
 }
 
-/// How long a ring is.
-const ROUND: f64 = 18_446_744_073_709_551_616.0;
+/// The length of the hash ring, 2⁶⁴.
+/*>>RING_LENGTH*/ const ROUND: f64 = 18_446_744_073_709_551_616.0;
 
-/// The share of each of 50 hosts is the length of its arcs; their spread falls with the root of the points a host has.
+/// Each of 50 hosts gets a share equal to the length of its arcs. The standard deviation falls with the square root of the points per host.
 #[test]
-fn a_ring_is_as_uneven_as_one_over_the_root_of_its_points() {
+fn ring_imbalance_is_the_inverse_square_root_of_points_per_host() {
     let hosts: Vec<_> = (0..50).map(|host| format!("10.0.0.{host}:80")).collect();
     for (points, expected) in [(25, 0.2), (100, 0.1), (1_000, 0.0316)] {
         let case = json!({"hash": "xxhash64", "hosts": hosts, "minimum_ring_size": 50 * points, "hashes": []});
@@ -212,8 +212,8 @@ fn power_of_d_choices_meets_the_supermarket_model() {
         (0.9, 2, 2.614_06, 0.04),
         (0.9, 3, 2.027_86, 0.05),
     ] {
-        let seen = mean_turnaround(lambda, choices);
-        assert!((seen / expected - 1.0).abs() < tolerance, "λ {lambda}, d {choices}: {seen}, expected {expected}");
+        let actual = mean_turnaround(lambda, choices);
+        assert!((actual / expected - 1.0).abs() < tolerance, "λ {lambda}, d {choices}: {actual}, expected {expected}");
     }
 }
 
@@ -224,41 +224,41 @@ proptest! {
     #[test]
     fn maglev_tables_are_even(hosts in proptest::collection::btree_set("[a-z]{1,6}", 1..30), size in 0..4_usize) {
         let hosts: Vec<_> = hosts.into_iter().collect();
-        let (least, most) = spread(&table(&hosts, [31, 101, 1_009, 4_099][size]), hosts.len());
-        prop_assert!(most - least <= 1, "{least} to {most}");
+        let (min, max) = spread(&table(&hosts, [31, 101, 1_009, 4_099][size]), hosts.len());
+        prop_assert!(max - min <= 1, "{min} to {max}");
     }
 
-    /// Mirrokni, Thorup and Zadimoghaddam (2018): whatever comes and goes, no server is given a task beyond the bound.
+    /// Mirrokni, Thorup and Zadimoghaddam (2018): no sequence of starts and completions puts a server above the load bound.
     #[test]
     fn bounded_loads_are_never_exceeded(n in 1..9_u16, ends in proptest::collection::vec((0..40_u32, 0..3_u8), 1..200)) {
-        let mut bench = Bench::new("bounded_load");
+        let mut harness = Bench::new("bounded_load");
         let mut nodes = nodes(n);
         for (key, end) in ends {
             let tasks = nodes.iter().map(|node| node.active).sum::<u32>() + 1;
-            let chosen = bench.pick(key, &nodes);
+            let chosen = harness.pick(key, &nodes);
             nodes[chosen].active += 1;
             prop_assert!(nodes[chosen].active <= (tasks * 125).div_ceil(100 * u32::from(n)), "{tasks} tasks, {n} nodes");
             if end == 0 {
-                let busiest = (0..nodes.len()).max_by_key(|place| nodes[*place].active).unwrap();
+                let busiest = (0..nodes.len()).max_by_key(|index| nodes[*index].active).unwrap();
                 nodes[busiest].active -= 1;
             }
         }
     }
 
-    /// In one cycle each backend has as many turns as its weight, over the divisor that all have in common.
+    /// In one cycle, each backend's number of picks is its weight divided by the weights' greatest common divisor.
     #[test]
-    fn weighted_turns_are_shares(weights in proptest::collection::vec(1..40_u32, 1..9)) {
+    fn weighted_round_robin_picks_in_proportion_to_weights(weights in proptest::collection::vec(1..40_u32, 1..9)) {
         let divisor = |a: u32, b: u32| { let (mut a, mut b) = (a, b); while b > 0 { (a, b) = (b, a % b); } a };
         let divisor = weights.iter().copied().fold(0, divisor);
         for (kind, key) in [("smooth_weighted_round_robin", "sequence_one_cycle"), ("lvs_weighted_round_robin", "sequence")] {
-            let seen = answer(kind, &json!({"weights": weights}));
-            for (letter, weight) in ('a'..).zip(&weights) {
-                prop_assert_eq!(seen[key].as_str().unwrap().matches(letter).count() as u32, weight / divisor);
+            let actual = answer(kind, &json!({"weights": weights}));
+            for (backend, weight) in ('a'..).zip(&weights) {
+                prop_assert_eq!(actual[key].as_str().unwrap().matches(backend).count() as u32, weight / divisor);
             }
         }
     }
 
-    /// Lamping and Veach (2014): one bucket more takes keys, and moves none between the others.
+    /// Lamping and Veach (2014): adding a bucket moves keys only to the new bucket.
     #[test]
     fn jumps_are_monotone(key: u64, buckets in 1..5_000_u32) {
         let bucket = |buckets: u32| answer("jump_hash", &json!({"key": key.to_string(), "buckets": buckets}))["bucket"].as_u64().unwrap();
@@ -268,7 +268,7 @@ proptest! {
     }
 }
 
-/// Tasks of 200 keys on five nodes; at 60 s one is taken out of service, at 120 s it comes back under its name.
+/// Returns the number of key moves in a run with 200 keys on five nodes. One node is removed at 60 s, and a new one is added at 120 s.
 fn moved(policy: &str) -> u64 {
     let text = format!(
         "
@@ -291,9 +291,9 @@ fn run(text: &str) -> World {
     world
 }
 
-/// Tables are made of what the ledger says, so every leader makes the same ones.
+/// Hash tables are derived from the replicated state, so every leader builds the same ones.
 #[test]
-fn keys_stay_where_they_are_when_another_leads() {
+fn keys_do_not_move_when_the_leader_changes() {
     for policy in ["ketama", "ring_hash", "maglev", "rendezvous", "jump_hash", "modulo_hash"] {
         let world = run(&format!(
             "
@@ -312,7 +312,7 @@ script: [{{at: 10s, crash: leader}}]
 }
 
 #[test]
-fn tasks_that_say_the_same_key_meet_on_one_node() {
+fn tasks_with_the_same_key_run_on_the_same_node() {
     let mut world = run("
 version: 1
 nodes: [{count: 8}]
@@ -323,22 +323,22 @@ workload:
 script: [{at: 1s, submit: {class: sessions, work: 1s}}, {at: 2s, submit: {class: others, work: 1s, key: bob, count: 2}}]
 ");
     world.run(Time::NEVER, &mut ());
-    let home = |task: u32| {
+    let key_and_node = |task: u32| {
         let detail = world.task_detail(TaskId(task)).unwrap();
         (detail.key, detail.node)
     };
     let named = |key: &str| Some(key.to_owned());
     assert_eq!(
-        [0, 1, 2, 3, 4].map(|task| home(task).0),
+        [0, 1, 2, 3, 4].map(|task| key_and_node(task).0),
         [named("ann"), named("bob"), named("数据"), named("数据"), None]
     );
-    assert_eq!([home(5), home(6), home(7), home(3)], [home(0), home(1), home(1), home(2)]);
+    assert_eq!([key_and_node(5), key_and_node(6), key_and_node(7), key_and_node(3)], [key_and_node(0), key_and_node(1), key_and_node(1), key_and_node(2)]);
     assert_eq!(world.tally().moved, 0);
 }
 
-/// What a balancer remembers is copied with it.
+/// Cloning a world must clone the balancer's state.
 #[test]
-fn every_balancer_goes_on_from_a_copy_as_it_would_have() {
+fn every_balancer_continues_identically_in_a_cloned_world() {
     for entry in Balance::TABLE {
         let text = format!(
             "
@@ -354,25 +354,25 @@ script: [{{at: 20s, crash: w1}}, {{at: 35s, restart: w1}}, {{at: 40s, remove_nod
             entry.key
         );
         let mut world = World::new(&Scenario::parse(&text).unwrap()).unwrap();
-        let mut whole = Fingerprint::default();
-        world.run(Time(30_000_000), &mut whole);
+        let mut fingerprint = Fingerprint::default();
+        world.run(Time(30_000_000), &mut fingerprint);
         let mut copy = world.clone();
-        let mut again = whole;
-        world.run(Time::NEVER, &mut whole);
-        copy.run(Time::NEVER, &mut again);
-        assert_eq!(whole, again, "{}", entry.key);
+        let mut copy_fingerprint = fingerprint;
+        world.run(Time::NEVER, &mut fingerprint);
+        copy.run(Time::NEVER, &mut copy_fingerprint);
+        assert_eq!(fingerprint, copy_fingerprint, "{}", entry.key);
         assert!(world.tally().completed > 250, "{}", entry.key);
     }
 }
 
 #[test]
 fn the_world_counts_the_keys_that_move() {
-    let [ketama, rendezvous, maglev, modulo, turns] =
+    let [ketama, rendezvous, maglev, modulo, round_robin] =
         ["ketama", "rendezvous", "maglev", "modulo_hash", "round_robin"].map(moved);
     // About a fifth of the keys leave, and a fifth come to the new node.
     assert!((60..110).contains(&ketama), "{ketama} {rendezvous}");
     assert!((60..110).contains(&rendezvous), "{ketama} {rendezvous}");
     assert!((60..110).contains(&maglev), "{maglev}");
     assert!((260..360).contains(&modulo), "{modulo}");
-    assert!(turns > 5_000, "{turns}");
+    assert!(round_robin > 5_000, "{round_robin}");
 }

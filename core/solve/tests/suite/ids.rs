@@ -28,13 +28,13 @@ fn equal_jobs_run_in_the_natural_order_of_their_ids() {
 }
 
 #[test]
-fn of_two_equal_stragglers_the_lower_id_is_copied() {
+fn speculation_copies_the_lower_id_of_equal_stragglers() {
     let case = json!({"running": {"t2": [0, 0.1], "t10": [0, 0.1]}, "nowS": 100, "slowRate": 1, "copiesMax": 1});
     assert_eq!(answer("speculate/late", &case)["copy"], "t2");
 }
 
 #[test]
-fn of_two_equal_nodes_the_lower_id_loses_its_pod() {
+fn preemption_picks_the_lower_id_of_equal_nodes() {
     let pods = |name| json!([{"name": name, "priority": 0, "cpu": 1, "start_time": 0}]);
     let nodes = json!({"node2": pods("a"), "node10": pods("b")});
     let case = json!({"pod": {"priority": 9, "cpu": 1}, "node_capacity_cpu": 1, "nodes": nodes});

@@ -1,4 +1,4 @@
-//! The crate through its public interface, a module for each subject.
+//! Integration tests of the crate's public interface, with a module for each subject.
 
 #![allow(clippy::unwrap_used)]
 

@@ -1,10 +1,10 @@
-//! A parameter of a case takes effect, or is named.
+//! Tests that each parameter of an exercise either takes effect or is reported in a note.
 
 use crate::solve::answers;
 use serde_json::{Value, json};
 use switchyard_solve::solve_with_notes;
 
-/// The answer for jobs of (arrival, length), whose priorities and deadlines fall in their order.
+/// Solves a case whose jobs are `(arrival, length)` pairs. Their priority values and deadlines decrease in list order.
 fn answer(policy: &str, params: &Value, jobs: &[(u32, u32)]) -> Value {
     let job = |(&(arrival, length), id): (&(u32, u32), u32)| {
         json!({"id": id, "arrival": arrival, "length": length, "priority": 9 - id, "deadline": 99 - id, "period": 99 - id,
@@ -15,12 +15,12 @@ fn answer(policy: &str, params: &Value, jobs: &[(u32, u32)]) -> Value {
         .remove(0)
 }
 
-fn noted(answer: &Value) -> Vec<&str> {
+/*>>note_paths*/ fn noted(answer: &Value) -> Vec<&str> {
     answer["notes"].as_array().into_iter().flatten().filter_map(|note| note["path"].as_str()).collect()
 }
 
 #[test]
-fn every_discipline_pays_for_a_switch() {
+fn context_switch_delays_every_policy() {
     let plain =
         ["fcfs", "sjf", "srtf", "priority", "priority_preemptive", "edf", "rm", "dm", "llf", "wspt", "lpt", "hrrn"];
     let sliced = ["rr", "priority_rr", "feedback", "stride"].map(|policy| (policy, json!({"quantum": 5})));
@@ -45,7 +45,7 @@ fn a_preemption_cuts_a_switch_short() {
 }
 
 #[test]
-fn periodic_jobs_pay_for_switches_too() {
+fn context_switch_delays_periodic_jobs() {
     let tasks = json!([{"period": 4, "wcet": 2}, {"period": 4, "wcet": 2}]);
     let case = json!({"policy": "edf", "params": {"horizon": 4, "context_switch": 1, "servers": 2}, "tasks": tasks});
     let answer = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
@@ -55,7 +55,7 @@ fn periodic_jobs_pay_for_switches_too() {
 }
 
 #[test]
-fn a_parameter_that_the_policy_does_not_read_is_named() {
+fn unread_parameter_gets_a_note() {
     for (policy, key, value) in [
         ("fcfs", "quantum", json!(2)),
         ("sjf", "contextswitch", json!(1)),
@@ -75,7 +75,7 @@ fn a_parameter_that_the_policy_does_not_read_is_named() {
 }
 
 #[test]
-fn an_extra_field_of_a_case_is_told_beside_its_answer() {
+fn extra_top_level_field_is_noted_outside_the_answer() {
     let case = json!({"weights": [1, 1], "rounds": 2, "source": "a book", "sequence_one_cycle": "ab"});
     let document = json!({"kind": "balance/smooth_weighted_round_robin", "cases": [case]});
     let (answers, notes) = solve_with_notes(&document.to_string());
@@ -83,6 +83,7 @@ fn an_extra_field_of_a_case_is_told_beside_its_answer() {
     assert_eq!(notes.iter().map(|note| note.path.as_str()).collect::<Vec<_>>(), ["cases[0].rounds"]);
 }
 
+/// Questions from "408", China's graduate entrance examination in computer science.
 #[test]
 fn questions_of_the_408_exam_with_bursts_devices_and_levels() {
     let solved = |case: Value| answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);

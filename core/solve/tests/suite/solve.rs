@@ -1,7 +1,6 @@
-//! Every published answer that the tables' policies can give, through `solve`, so by the leaves and the world.
+//! Checks `solve`, and through it the policies and the simulator, against published answers.
 //!
-//! The cases stand in `oracles/`, in the very format that `switchyard solve` reads, each with what it expects: facts
-//! from textbooks, from runs of nginx, Ciw and OSTEP's programs, and from queueing theory.
+//! The cases are in `tests/oracles/`, in the format that `switchyard solve` reads, each with its expected answer. They come from textbooks, from runs of nginx, Ciw and OSTEP's programs, and from queueing theory.
 
 use serde_json::{Value, json};
 use switchyard_solve::solve;
@@ -29,15 +28,15 @@ pub fn cases(document: &Value) -> &Vec<Value> {
     document["cases"].as_array().expect("cases are a list")
 }
 
-/// Whether `seen` has everything that `expected` has, numbers to within `tolerance`; the first difference.
-fn compare(expected: &Value, seen: &Value, tolerance: &dyn Fn(f64) -> f64, path: &str) -> Result<(), String> {
-    match (expected, seen) {
-        (Value::Object(expected), Value::Object(seen)) => expected.iter().try_for_each(|(key, value)| {
-            compare(value, seen.get(key).unwrap_or(&Value::Null), tolerance, &format!("{path}.{key}"))
+/// Checks that `actual` contains everything in `expected`, with numbers within `tolerance`. The error describes the first difference.
+fn compare(expected: &Value, actual: &Value, tolerance: &dyn Fn(f64) -> f64, path: &str) -> Result<(), String> {
+    match (expected, actual) {
+        (Value::Object(expected), Value::Object(actual)) => expected.iter().try_for_each(|(key, value)| {
+            compare(value, actual.get(key).unwrap_or(&Value::Null), tolerance, &format!("{path}.{key}"))
         }),
-        (Value::Array(expected), Value::Array(seen)) if expected.len() == seen.len() => {
-            let mut pairs = expected.iter().zip(seen).enumerate();
-            pairs.try_for_each(|(place, (a, b))| compare(a, b, tolerance, &format!("{path}[{place}]")))
+        (Value::Array(expected), Value::Array(actual)) if expected.len() == actual.len() => {
+            let mut pairs = expected.iter().zip(actual).enumerate();
+            pairs.try_for_each(|(index, (a, b))| compare(a, b, tolerance, &format!("{path}[{index}]")))
         }
         (Value::Number(a), Value::Number(b)) => {
             let a = a.as_f64().unwrap_or(f64::NAN);
@@ -49,7 +48,7 @@ fn compare(expected: &Value, seen: &Value, tolerance: &dyn Fn(f64) -> f64, path:
     }
 }
 
-/// Adjacent entries of one job, on one level if they tell levels, are one.
+/// Merges adjacent trace entries of the same job and, if present, the same level.
 fn merge(trace: &Value) -> Value {
     let mut merged: Vec<Vec<Value>> = Vec::new();
     for entry in trace.as_array().expect("a trace is a list") {
@@ -62,21 +61,21 @@ fn merge(trace: &Value) -> Value {
     json!(merged)
 }
 
-/// Solves all of `text` and compares; what to paste is in the message.
+/// Solves every case in `text` and checks its answer. A failure prints a command that reproduces it.
 fn assert_answers(text: &str, tolerance: &dyn Fn(f64) -> f64) {
     for document in documents(text) {
-        for (case, mut seen) in cases(&document).iter().zip(answers(&document)) {
+        for (case, mut actual) in cases(&document).iter().zip(answers(&document)) {
             let mut expected = case["expect"].clone();
-            if seen.get("expect").is_some() {
-                seen = seen["expect"].take();
+            if actual.get("expect").is_some() {
+                actual = actual["expect"].take();
             }
             if let Some(trace) = expected.get_mut("trace") {
                 *trace = merge(trace);
-                seen["trace"] = merge(&seen["trace"]);
+                actual["trace"] = merge(&actual["trace"]);
             }
-            if let Err(difference) = compare(&expected, &seen, tolerance, "") {
+            if let Err(difference) = compare(&expected, &actual, tolerance, "") {
                 let kind = &document["kind"];
-                panic!("{difference}\nswitchyard solve <<< '{{\"kind\": {kind}, \"cases\": [{case}]}}'\n{seen}");
+                panic!("{difference}\nswitchyard solve <<< '{{\"kind\": {kind}, \"cases\": [{case}]}}'\n{actual}");
             }
         }
     }
@@ -119,28 +118,28 @@ fn placements_and_programs_are_the_published_ones() {
 
 #[test]
 fn formulas_give_the_published_points() {
-    // SRPT and SJF are integrals, and those of the points are rough: uniform service is off by 5 in 100,000.
+    // The reference values for SRPT and SJF are approximate integrals: uniform service is off by 5 in 100,000.
     assert_answers(QUEUEING, &|expected| 1e-4 * expected.abs());
 }
 
 #[test]
-fn the_world_meets_theory_up_to_a_load_of_0_8() {
+fn simulation_matches_theory_up_to_a_load_of_0_8() {
     const SAMPLES: f64 = 50_000.0;
     let document = documents(QUEUEING).remove(0);
-    let met = cases(&document).iter().filter(|case| case["expect"]["rho"].as_f64() <= Some(0.8));
-    let met: Vec<Value> = met.cloned().collect();
-    assert!(met.len() >= 9);
-    for case in met {
+    let selected = cases(&document).iter().filter(|case| case["expect"]["rho"].as_f64() <= Some(0.8));
+    let selected: Vec<Value> = selected.cloned().collect();
+    assert!(selected.len() >= 9);
+    for case in selected {
         let mut run = case.clone();
         run["simulate"] = json!({"samples": SAMPLES, "seed": 1});
-        let seen = answers(&json!({"kind": "queueing/points", "cases": [run]})).remove(0);
+        let actual = answers(&json!({"kind": "queueing/points", "cases": [run]})).remove(0);
         for (key, tolerance) in case["tolerance"].as_object().expect("tolerances") {
             let expected = case["expect"][key].as_f64().unwrap();
-            let seen = seen["expect"][key].as_f64().unwrap_or(f64::NAN);
-            let off = (seen / expected - 1.0).abs();
+            let actual = actual["expect"][key].as_f64().unwrap_or(f64::NAN);
+            let relative_error = (actual / expected - 1.0).abs();
             // The tolerances are four standard deviations of a run of 200,000 jobs.
             let allowed = tolerance.as_f64().unwrap() * (200_000.0 / SAMPLES).sqrt();
-            assert!(off <= allowed, "{}: {key} is {seen}, expected {expected}\n{run}", case["id"]);
+            assert!(relative_error <= allowed, "{}: {key} is {actual}, expected {expected}\n{run}", case["id"]);
         }
     }
 }
@@ -153,8 +152,8 @@ fn ties_at_the_end_of_a_slice_follow_the_case() {
             {"id": "P3", "arrival": 2, "length": 9}, {"id": "P4", "arrival": 3, "length": 5},
         ]);
         let case = json!({"policy": "rr", "params": params, "tie_break": tie_break, "jobs": jobs});
-        let seen = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
-        let trace = seen["trace"].as_array().cloned().unwrap_or_default();
+        let actual = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
+        let trace = actual["trace"].as_array().cloned().unwrap_or_default();
         trace.iter().take(4).map(|entry| entry[2].as_str().unwrap().to_owned()).collect::<Vec<_>>().join(" ")
     };
     const ARRIVAL: &str = "P1 P2 P3 P1";
@@ -184,33 +183,33 @@ fn several_servers_share_one_queue() {
     ]);
     let finishes = |policy: &str| {
         let case = json!({"policy": policy, "params": {"servers": 2}, "tie_break": "id", "jobs": jobs});
-        let seen = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
-        let rows = seen["per_job"].as_array().unwrap_or_else(|| panic!("{seen}")).clone();
+        let actual = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
+        let rows = actual["per_job"].as_array().unwrap_or_else(|| panic!("{actual}")).clone();
         rows.iter().map(|job| job["finish"].as_i64().unwrap()).collect::<Vec<_>>()
     };
     assert_eq!(finishes("fcfs"), [5, 4, 7, 6]);
     assert_eq!(finishes("sjf"), [5, 4, 8, 5]);
-    // The later job gives way at 1, the earlier at 2; both go on when the urgent ones are done.
+    // Job 1 is preempted at time 1 and job 0 at time 2. Both resume when the urgent jobs finish.
     assert_eq!(finishes("priority_preemptive_resume"), [6, 7, 4, 3]);
 }
 
 #[test]
-fn what_makes_no_sense_is_an_error_in_its_place() {
-    let good = json!({
+fn invalid_input_is_reported_with_its_path() {
+    let valid = json!({
         "policy": "rr", "params": {"quantum": 1}, "tie_break": "arrival first",
         "jobs": [{"id": 1, "arrival": 0, "length": 2}, {"id": 2, "arrival": 0, "length": 2}],
     });
-    let spoilt = |path: &str, value: Value| {
-        let mut case = good.clone();
+    let error_with = |path: &str, value: Value| {
+        let mut case = valid.clone();
         let (parent, key) = path.rsplit_once('/').unwrap();
         let parent = case.pointer_mut(parent).unwrap();
         match value {
             Value::Null => drop(parent.as_object_mut().unwrap().remove(key)),
             value => parent[key] = value,
         }
-        let seen = answers(&json!({"kind": "cpu_sched/cases", "cases": [case, good]}));
-        assert!(seen[1].get("per_job").is_some(), "the other case is solved all the same");
-        let error = &seen[0]["error"];
+        let actual = answers(&json!({"kind": "cpu_sched/cases", "cases": [case, valid]}));
+        assert!(actual[1].get("per_job").is_some(), "the other case is solved all the same");
+        let error = &actual[0]["error"];
         format!("{}: {}", error["path"].as_str().unwrap(), error["message"].as_str().unwrap())
     };
     for (path, value, expected) in [
@@ -242,28 +241,28 @@ fn what_makes_no_sense_is_an_error_in_its_place() {
             "cases[0].jobs: all together would take more than 9000000000 ticks",
         ),
     ] {
-        let seen = spoilt(path, value);
-        assert!(seen.starts_with(expected), "{seen}\n{expected}");
+        let actual = error_with(path, value);
+        assert!(actual.starts_with(expected), "{actual}\n{expected}");
     }
 }
 
-/// The error of the case with what stands at `path` replaced, or left out where that is null.
-fn error_of(good: &Value, path: &str, value: Value) -> String {
-    let mut case = good.clone();
+/// Returns the error for the case `valid` after the field at `path` is set to `value`, or removed if `value` is null.
+fn error_of(valid: &Value, path: &str, value: Value) -> String {
+    let mut case = valid.clone();
     let (parent, key) = path.rsplit_once('/').expect("a path begins with a slash");
     match (value, case.pointer_mut(parent).expect("the case has it")) {
         (Value::Null, Value::Object(parent)) => drop(parent.remove(key)),
         (value, parent) => *parent.pointer_mut(&format!("/{key}")).expect("the case has it") = value,
     }
-    let seen = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
-    let error = &seen["error"];
-    assert!(error.is_object(), "{path} is not refused: {seen}");
-    let said = |key: &str| error[key].as_str().expect("a text").to_owned();
-    format!("{}: {}", said("path"), said("message"))
+    let actual = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
+    let error = &actual["error"];
+    assert!(error.is_object(), "{path} is not refused: {actual}");
+    let field = |key: &str| error[key].as_str().expect("a text").to_owned();
+    format!("{}: {}", field("path"), field("message"))
 }
 
 #[test]
-fn disciplines_that_share_time_say_what_they_need() {
+fn time_sharing_policies_report_invalid_parameters() {
     let mlfq = json!({
         "policy": "mlfq", "tie_break": "see mlfq_rules",
         "params": {
@@ -297,8 +296,8 @@ fn disciplines_that_share_time_say_what_they_need() {
         ("/jobs/0/io_every", json!("a"), "cases[0].jobs[0].io_every: expected a number, not \"a\"".to_owned()),
         ("/jobs/0/io_every", json!(-2), "cases[0].jobs[0].io_every: expected a number of ticks from 0".to_owned()),
     ] {
-        let seen = error_of(&mlfq, path, value);
-        assert!(seen.starts_with(&expected), "{seen}\n{expected}");
+        let actual = error_of(&mlfq, path, value);
+        assert!(actual.starts_with(&expected), "{actual}\n{expected}");
     }
     let lottery = json!({
         "policy": "lottery", "tie_break": "id", "params": {"quantum": 2, "random_draws": [1, 2, 3]},
@@ -314,8 +313,8 @@ fn disciplines_that_share_time_say_what_they_need() {
         ("/jobs/0/tickets", json!(0), "cases[0].jobs[0].tickets: expected a whole number from 1 to 1000000, not 0"),
         ("/jobs/0/tickets", Value::Null, "cases[0].jobs[0].tickets: missing: expected a whole number from 1"),
     ] {
-        let seen = error_of(&lottery, path, value);
-        assert!(seen.starts_with(expected), "{seen}\n{expected}");
+        let actual = error_of(&lottery, path, value);
+        assert!(actual.starts_with(expected), "{actual}\n{expected}");
     }
     let feedback = json!({
         "policy": "feedback", "tie_break": "FIFO", "params": {"quantum": "1 at every level"},
@@ -328,8 +327,8 @@ fn disciplines_that_share_time_say_what_they_need() {
         (json!("99^i"), "cases[0].params.quantum: expected a number of ticks, or words such as"),
         (json!([1]), "cases[0].params.quantum: expected a number, not a list"),
     ] {
-        let seen = error_of(&feedback, "/params/quantum", value);
-        assert!(seen.starts_with(expected), "{seen}\n{expected}");
+        let actual = error_of(&feedback, "/params/quantum", value);
+        assert!(actual.starts_with(expected), "{actual}\n{expected}");
     }
     let shared = json!({
         "policy": "processor_sharing", "tie_break": "id", "params": {"servers": 1},
@@ -345,9 +344,9 @@ fn disciplines_that_share_time_say_what_they_need() {
         (json!({"tickets": [0]}), "cases[0].tickets[0]: expected a whole number from 1 to 10000, not 0"),
         (json!({"strides": [59999, 59998]}), "cases[0]: the passes do not meet within 100000 picks"),
     ] {
-        let seen = stride(case);
+        let actual = stride(case);
         let error =
-            format!("{}: {}", seen["error"]["path"].as_str().unwrap(), seen["error"]["message"].as_str().unwrap());
+            format!("{}: {}", actual["error"]["path"].as_str().unwrap(), actual["error"]["message"].as_str().unwrap());
         assert!(error.starts_with(expected), "{error}\n{expected}");
     }
 }
@@ -367,7 +366,7 @@ fn an_io_that_is_never_reached_changes_nothing() {
 
 /// On several servers each of n jobs runs at min(1, c/n); bars overlap, and the last job ends when all work is done.
 #[test]
-fn shared_servers_are_told_to_the_last_digit() {
+fn processor_sharing_on_several_servers_is_exact_to_six_decimals() {
     let case = json!({
         "policy": "ps", "params": {"servers": 2}, "tie_break": "",
         "jobs": [
@@ -376,12 +375,12 @@ fn shared_servers_are_told_to_the_last_digit() {
             {"id": 6, "arrival": 0.5, "length": 1.5},
         ],
     });
-    let seen = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
+    let actual = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
     let finishes: Vec<_> =
-        seen["per_job"].as_array().unwrap().iter().map(|job| job["finish"].as_f64().unwrap()).collect();
-    // Six at a third until 0.5, seven at 2/7: the five have 5/6 left, done at 0.5 + 35/12.
+        actual["per_job"].as_array().unwrap().iter().map(|job| job["finish"].as_f64().unwrap()).collect();
+    // Six jobs run at speed 1/3 until 0.5, then seven at 2/7. The five shortest have 5/6 left, and finish at 0.5 + 35/12.
     assert_eq!(finishes, [3.416667, 3.416667, 3.416667, 3.416667, 3.416667, 4.416667, 4.083333]);
-    assert_eq!(&seen["makespan"], &json!(4.416667));
-    assert_eq!(&seen["trace"][6], &json!([0.5, 4.083333, 6]));
-    assert_eq!(seen["avg"]["response"], json!(0));
+    assert_eq!(&actual["makespan"], &json!(4.416667));
+    assert_eq!(&actual["trace"][6], &json!([0.5, 4.083333, 6]));
+    assert_eq!(actual["avg"]["response"], json!(0));
 }

@@ -1,4 +1,4 @@
-//! Exercises at their edges: nothing given, nothing left, numbers that are no numbers, ends that cut.
+//! Edge cases of exercises: missing input, zero capacity, invalid numbers, and jobs cut off by the horizon.
 
 use crate::solve::{answers, cases, documents};
 use serde_json::{Value, json};
@@ -7,13 +7,13 @@ use switchyard_solve::solve;
 const PREDICTION: &str = include_str!("../../../../tests/oracles/prediction.json");
 
 #[test]
-fn periodic_tasks_that_make_no_sense_are_errors_in_their_place() {
-    let good = json!({
+fn invalid_periodic_tasks_are_reported_with_their_path() {
+    let valid = json!({
         "policy": "edf", "params": {"horizon": 20}, "tie_break": "id",
         "tasks": [{"period": 5, "wcet": 2}, {"period": 10, "wcet": 3, "deadline": 8, "offset": 1}],
     });
-    let seen = |case: &Value| answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
-    assert_eq!(seen(&good)["jobs"].as_array().map(Vec::len), Some(6));
+    let solve_case = |case: &Value| answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
+    assert_eq!(solve_case(&valid)["jobs"].as_array().map(Vec::len), Some(6));
     for (path, value, expected) in [
         ("/params/horizon", Value::Null, "cases[0].params.horizon: missing: expected a number of ticks above 0"),
         ("/params/horizon", json!(0), "cases[0].params.horizon: expected a number of ticks from 0.000001 up, not 0"),
@@ -25,9 +25,9 @@ fn periodic_tasks_that_make_no_sense_are_errors_in_their_place() {
         ("/tasks/1/offset", json!(-1), "cases[0].tasks[1].offset: expected a number of ticks from 0 to"),
         ("/policy", json!("fcfs"), "cases[0].jobs: missing: expected a list; periodic tasks are scheduled by edf"),
     ] {
-        let mut case = good.clone();
+        let mut case = valid.clone();
         *case.pointer_mut(path).unwrap() = value;
-        let error = &seen(&case)["error"];
+        let error = &solve_case(&case)["error"];
         let error = format!("{}: {}", error["path"].as_str().unwrap(), error["message"].as_str().unwrap());
         assert!(error.starts_with(expected), "{error}\n{expected}");
     }
@@ -39,48 +39,48 @@ fn a_job_that_the_horizon_cuts_is_not_finished() {
         "policy": "rm", "params": {"horizon": 7}, "tie_break": "id",
         "tasks": [{"period": 4, "wcet": 3}, {"period": 6, "wcet": 2}],
     });
-    let seen = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
-    assert_eq!(seen["trace_start_end_task_job"], json!([[0, 3, 0, 1], [3, 4, 1, 1], [4, 7, 0, 2]]));
-    let told: Vec<_> = seen["jobs"].as_array().unwrap().iter().map(|job| (&job["finish"], &job["missed"])).collect();
+    let actual = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
+    assert_eq!(actual["trace_start_end_task_job"], json!([[0, 3, 0, 1], [3, 4, 1, 1], [4, 7, 0, 2]]));
+    let reported: Vec<_> = actual["jobs"].as_array().unwrap().iter().map(|job| (&job["finish"], &job["missed"])).collect();
     let expected = [json!([3, false]), json!([7, false]), json!([null, true]), json!([null, false])];
-    assert_eq!(json!(told), json!(expected));
+    assert_eq!(json!(reported), json!(expected));
 }
 
 #[test]
 fn weights_may_have_decimals_and_deadlines_may_have_passed() {
     let solved = |case: Value| answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
     let jobs = json!([{"id": 0, "arrival": 0, "length": 3, "weight": 1.5}, {"id": 1, "arrival": 0, "length": 1, "weight": 0.25}]);
-    let seen = solved(json!({"policy": "wspt", "params": {}, "tie_break": "ratio, then id", "jobs": jobs}));
-    assert_eq!(&seen["trace"], &json!([[0, 3, 0], [3, 4, 1]]));
-    assert_eq!(&seen["sum_weighted_completion"], &json!(5.5));
+    let actual = solved(json!({"policy": "wspt", "params": {}, "tie_break": "ratio, then id", "jobs": jobs}));
+    assert_eq!(&actual["trace"], &json!([[0, 3, 0], [3, 4, 1]]));
+    assert_eq!(&actual["sum_weighted_completion"], &json!(5.5));
     let jobs = json!([{"id": 0, "arrival": 5, "length": 2, "deadline": 3}, {"id": 1, "arrival": 5, "length": 2, "deadline": 2}]);
-    let seen = solved(json!({"policy": "edf", "params": {}, "tie_break": "id", "jobs": jobs}));
-    assert_eq!(seen["trace"], json!([[5, 7, 1], [7, 9, 0]]));
-    assert_eq!(seen["per_job"][0]["lateness"], json!(6));
+    let actual = solved(json!({"policy": "edf", "params": {}, "tie_break": "id", "jobs": jobs}));
+    assert_eq!(actual["trace"], json!([[5, 7, 1], [7, 9, 0]]));
+    assert_eq!(actual["per_job"][0]["lateness"], json!(6));
 }
 
 #[test]
-fn fairness_at_its_edges() {
+fn fairness_edge_cases() {
     let solved =
         |kind: &str, case: Value| answers(&json!({"kind": format!("fairness/{kind}"), "cases": [case]})).remove(0);
-    // Decimals stay exact, and a resource with no capacity shares nothing and fits no user who needs it.
-    let seen = solved("drf", json!({"capacity": [1, 0], "demands": [[0.1, 0], [0.3, 0], [0, 1]]}));
-    assert_eq!(&seen["tasks"], &json!([4, 2, 0]));
-    assert_eq!(&seen["dominant_shares"], &json!(["2/5", "3/5", "0"]));
-    let seen = solved("drf", json!({"capacity": [10], "demands": [[1], [1]], "weights": [3, 1]}));
-    assert_eq!(&seen["tasks"], &json!([7, 3]));
-    assert_eq!(&seen["used"], &json!(["10"]));
+    // Decimals stay exact. A resource with no capacity adds nothing to a share, and a user who needs it gets no tasks.
+    let actual = solved("drf", json!({"capacity": [1, 0], "demands": [[0.1, 0], [0.3, 0], [0, 1]]}));
+    assert_eq!(&actual["tasks"], &json!([4, 2, 0]));
+    assert_eq!(&actual["dominant_shares"], &json!(["2/5", "3/5", "0"]));
+    let actual = solved("drf", json!({"capacity": [10], "demands": [[1], [1]], "weights": [3, 1]}));
+    assert_eq!(&actual["tasks"], &json!([7, 3]));
+    assert_eq!(&actual["used"], &json!(["10"]));
     assert_eq!(
         solved("mesos", json!({"total": {"cpus": 0}, "allocations": {"b": {"cpus": 3}, "a": {}}})),
         json!({"shares": {"a": 0, "b": 0}, "order": ["a", "b"]})
     );
     let weighted = json!({"total": {"c": 10}, "allocations": {"a": {"c": 5}, "b": {"c": 6}}, "weights": {"b": 2}});
     assert_eq!(solved("mesos", weighted), json!({"shares": {"a": 0.5, "b": 0.3}, "order": ["b", "a"]}));
-    // No ratio meets 10 over three equal queues: Hadoop passes it.
+    // No ratio divides 10 exactly among three equal queues, so Hadoop overshoots.
     let queue = json!({"min": 0, "max": null, "weight": 1});
     assert_eq!(solved("yarn", json!({"total": 10, "queues": [queue, queue, queue]}))["shares"], json!([4, 4, 4]));
-    let aside = json!([queue, {"min": 7, "max": null, "weight": 0}, {"min": 3, "max": 0, "weight": 1}]);
-    assert_eq!(solved("yarn", json!({"total": 10, "queues": aside}))["shares"], json!([3, 7, 0]));
+    let with_fixed_shares = json!([queue, {"min": 7, "max": null, "weight": 0}, {"min": 3, "max": 0, "weight": 1}]);
+    assert_eq!(solved("yarn", json!({"total": 10, "queues": with_fixed_shares}))["shares"], json!([3, 7, 0]));
     assert_eq!(solved("max_min", json!({"capacity": 0, "demands": [1, 0]}))["allocation"], json!([0, 0]));
     assert_eq!(solved("max_min", json!({"capacity": 9, "demands": []}))["allocation"], json!([]));
     assert_eq!(solved("jain", json!({"x": [0, 0]}))["index"], json!(1));
@@ -109,39 +109,39 @@ fn fairness_at_its_edges() {
         ("jain", json!({"x": []}), "cases[0].x", "expected at least one number"),
         ("jain", json!({"x": [1, -1]}), "cases[0].x[1]", "expected a number from 0 up, not -1"),
     ] {
-        let seen = solved(kind, case);
-        let found = seen["error"]["path"].as_str().unwrap_or_default();
-        let said = seen["error"]["message"].as_str().unwrap_or_default();
-        assert!(found == path, "{kind} {seen}");
-        assert!(said.starts_with(message), "{kind} {seen}");
+        let actual = solved(kind, case);
+        let actual_path = actual["error"]["path"].as_str().unwrap_or_default();
+        let actual_message = actual["error"]["message"].as_str().unwrap_or_default();
+        assert!(actual_path == path, "{kind} {actual}");
+        assert!(actual_message.starts_with(message), "{kind} {actual}");
     }
 }
 
 #[test]
-fn lines_have_the_certified_digits() {
+fn linear_regression_matches_certified_values() {
     let document =
-        documents(PREDICTION).into_iter().find(|it| it["kind"] == json!("prediction/linear_regression")).unwrap();
+        documents(PREDICTION).into_iter().find(|document| document["kind"] == json!("prediction/linear_regression")).unwrap();
     let case = &cases(&document)[0];
-    let seen = answers(&document).remove(0);
+    let actual = answers(&document).remove(0);
     for key in ["intercept", "slope", "residual_sd", "r_squared"] {
         let expected = case["expect"][key].as_f64().unwrap();
-        let seen = seen[key].as_f64().unwrap();
-        assert!((seen / expected - 1.0).abs() < 1e-12, "{key}: {seen}, certified {expected}");
+        let actual = actual[key].as_f64().unwrap();
+        assert!((actual / expected - 1.0).abs() < 1e-12, "{key}: {actual}, certified {expected}");
     }
 }
 
 #[test]
-fn predictions_at_their_edges() {
+fn prediction_edge_cases() {
     let solved =
         |kind: &str, case: Value| answers(&json!({"kind": format!("prediction/{kind}"), "cases": [case]})).remove(0);
-    let none = json!({"alpha": 0, "initial": 3, "observations": []});
-    assert_eq!(solved("exponential_average", none), json!({"predictions": [3]}));
+    let no_observations = json!({"alpha": 0, "initial": 3, "observations": []});
+    assert_eq!(solved("exponential_average", no_observations), json!({"predictions": [3]}));
     assert_eq!(solved("rfc6298", json!({"rows": []}))["rows"], json!([]));
-    let far = json!({"data": [[1e6, 3], [1e6 + 1.0, 5], [1e6 + 2.0, 7]]});
-    let far = solved("linear_regression", far);
-    assert!((far["slope"].as_f64().unwrap() - 2.0).abs() < 1e-12, "{far}");
-    let two = solved("linear_regression", json!({"columns": ["y", "x"], "data": [[5, 0], [5, 1]]}));
-    assert_eq!(two, json!({"intercept": 5.0, "slope": 0.0, "residual_sd": null, "r_squared": null}));
+    let large_x = json!({"data": [[1e6, 3], [1e6 + 1.0, 5], [1e6 + 2.0, 7]]});
+    let large_x = solved("linear_regression", large_x);
+    assert!((large_x["slope"].as_f64().unwrap() - 2.0).abs() < 1e-12, "{large_x}");
+    let two_points = solved("linear_regression", json!({"columns": ["y", "x"], "data": [[5, 0], [5, 1]]}));
+    assert_eq!(two_points, json!({"intercept": 5.0, "slope": 0.0, "residual_sd": null, "r_squared": null}));
     let named = json!({"name": "one arm", "rewards_of_kth_pull": [[1, 0]]});
     assert_eq!(solved("ucb1", named), json!({"name": "one arm", "picks_2": [0, 0], "pulls": [2]}));
     let ranks = json!({"method": "Nearest rank", "data": [3, 1, 2], "values": [0, [33.333333], 33.333334, 100]});
@@ -190,10 +190,10 @@ fn predictions_at_their_edges() {
             "expected a percent",
         ),
     ] {
-        let seen = solved(kind, case);
-        let text = |key: &str| seen["error"][key].as_str().unwrap_or_default();
-        assert!(text("path") == path, "{kind} {seen}");
-        assert!(text("message").starts_with(message), "{kind} {seen}");
+        let actual = solved(kind, case);
+        let text = |key: &str| actual["error"][key].as_str().unwrap_or_default();
+        assert!(text("path") == path, "{kind} {actual}");
+        assert!(text("message").starts_with(message), "{kind} {actual}");
     }
 }
 
@@ -204,7 +204,7 @@ fn a_case_needs_no_params_and_no_rule_for_ties() {
     assert_eq!(answers(&document)[0]["per_job"][0]["finish"], 5);
 }
 
-/// Three at a third of the speed, then two at half, then one alone: 3 + 3 + 3, and 2 + 2, and 1.
+/// Three jobs run at a third of the speed for 3 ticks, then two at half speed for 2 ticks, then one alone for 1 tick.
 #[test]
 fn processor_sharing_gives_each_job_an_equal_part() {
     let case = r#"{"policy": "processor_sharing", "params": {}, "tie_break": "", "jobs": [

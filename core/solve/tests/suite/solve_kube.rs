@@ -1,4 +1,4 @@
-//! Kubernetes' own expectations of its scheduler and its autoscaler, through `solve`, so by the engine that places pods.
+//! Checks `solve`, and through it the pod scheduler and the autoscaler, against the expectations of Kubernetes' own tests.
 //!
 //! `oracles/kube.json` has published vectors of `kubernetes/kubernetes` (Apache-2.0), facts only: unit tests of the
 //! plugins `noderesources`, `nodeaffinity`, `tainttoleration`, `interpodaffinity`, `podtopologyspread` and
@@ -15,10 +15,10 @@ fn answer(kind: &str, case: &Value) -> Value {
 
 #[track_caller]
 fn assert_expected(kind: &str, case: &Value, expected: &Value) {
-    let seen = answer(kind, case);
+    let actual = answer(kind, case);
     assert_eq!(
-        &seen["expect"], expected,
-        "switchyard solve <<< '{{\"kind\": \"kube/{kind}\", \"cases\": [{case}]}}'\n{seen}"
+        &actual["expect"], expected,
+        "switchyard solve <<< '{{\"kind\": \"kube/{kind}\", \"cases\": [{case}]}}'\n{actual}"
     );
 }
 
@@ -26,29 +26,29 @@ fn assert_expected(kind: &str, case: &Value, expected: &Value) {
 fn published_vectors_are_met() {
     let documents =
         serde_json::Deserializer::from_str(include_str!("../../../../tests/oracles/kube.json")).into_iter::<Value>();
-    let mut met = 0;
+    let mut checked = 0;
     for document in documents.map(|document| document.expect("a document")) {
         let kind = document["kind"].as_str().unwrap().strip_prefix("kube/").unwrap();
         for case in document["cases"].as_array().unwrap() {
             match case.get("expect_any_of") {
                 None => assert_expected(kind, case, &case["expect"]),
                 Some(nodes) => {
-                    let seen = answer(kind, case);
-                    assert!(nodes.as_array().unwrap().contains(&seen["node"]), "{case}\n{seen}");
-                    assert_eq!(seen["id"], case["id"]);
+                    let actual = answer(kind, case);
+                    assert!(nodes.as_array().unwrap().contains(&actual["node"]), "{case}\n{actual}");
+                    assert_eq!(actual["id"], case["id"]);
                 }
             }
-            met += 1;
+            checked += 1;
         }
     }
-    assert_eq!(met, 34);
+    assert_eq!(checked, 34);
 }
 
-/// A case of resources: allocatable of each node, what the pods that are there request with their node, the pod.
+/// Builds a `noderesources` case from each node's allocatable resources, the existing pods (node index and requests), and the new pod.
 fn resources(plugin: &str, nodes: &[Value], existing: &[(usize, Value)], pod: Value, weights: Value) -> Value {
-    let name = |place: usize| format!("n{place}");
-    let node = |(place, allocatable): (usize, &Value)| json!({"name": name(place), "allocatable": allocatable});
-    let bound = |(place, requests): &(usize, Value)| json!({"node": name(*place), "requests": requests});
+    let name = |index: usize| format!("n{index}");
+    let node = |(index, allocatable): (usize, &Value)| json!({"name": name(index), "allocatable": allocatable});
+    let bound = |(index, requests): &(usize, Value)| json!({"node": name(*index), "requests": requests});
     json!({
         "plugin": plugin, "pod": pod, "resources": weights,
         "nodes": nodes.iter().enumerate().map(node).collect::<Vec<_>>(),
@@ -56,42 +56,42 @@ fn resources(plugin: &str, nodes: &[Value], existing: &[(usize, Value)], pod: Va
     })
 }
 
-fn cm(cpu: u64, memory: u64) -> Value {
+/*>>cpu_memory*/ fn cm(cpu: u64, memory: u64) -> Value {
     json!({"cpu": cpu, "memory": memory})
 }
 
-/// What nodes `n0`, `n1`, ... are expected to have.
-fn each(values: Value) -> Value {
+/// Converts a list of values to an object keyed by the node names `n0`, `n1`, ...
+/*>>by_node*/ fn each(values: Value) -> Value {
     let values = values.as_array().expect("a list");
-    values.iter().enumerate().map(|(place, value)| (format!("n{place}"), value.clone())).collect()
+    values.iter().enumerate().map(|(index, value)| (format!("n{index}"), value.clone())).collect()
 }
 
 #[test]
 fn nodes_are_scored_by_how_full_they_would_be() {
-    let even = || json!([["cpu", 1], ["memory", 1]]);
+    let equal_weights = || json!([["cpu", 1], ["memory", 1]]);
     let with_gpu = || json!([["cpu", 1], ["memory", 1], ["nvidia.com/gpu", 1]]);
     let gpu = |cpu: u64, memory: u64, gpu: u64| json!({"cpu": cpu, "memory": memory, "nvidia.com/gpu": gpu});
-    let silent = || json!({"containers": [{}]});
-    let least = "NodeResourcesFit/LeastAllocated";
-    let most = "NodeResourcesFit/MostAllocated";
+    let no_requests = || json!({"containers": [{}]});
+    let least_allocated = "NodeResourcesFit/LeastAllocated";
+    let most_allocated = "NodeResourcesFit/MostAllocated";
     let balanced = "NodeResourcesBalancedAllocation";
     let sizes = [cm(4_000, 10_000), cm(6_000, 10_000)];
     let large = [cm(10_000, 20_000), cm(10_000, 20_000)];
     let small = [cm(250, 1_000 << 20), cm(250, 1_000 << 20)];
     let full = [(0, cm(3_000, 0)), (1, cm(3_000, 5_000))];
     for (plugin, nodes, existing, pod, weights, expected) in [
-        (least, &sizes[..], &[][..], cm(3_000, 5_000), even(), json!([37, 50])),
-        (most, &sizes, &[], cm(3_000, 5_000), even(), json!([62, 50])),
-        (balanced, &sizes, &[], cm(3_000, 5_000), even(), json!([87, 100])),
-        (least, &large, &full, cm(3_000, 5_000), even(), json!([57, 45])),
-        (most, &large, &full, cm(3_000, 5_000), even(), json!([42, 55])),
-        (balanced, &large, &full, cm(3_000, 5_000), even(), json!([82, 95])),
-        (balanced, &[cm(6_000, 10_000), cm(6_000, 10_000)], &full, cm(3_000, 0), even(), json!([50, 75])),
-        (least, &sizes, &[], cm(3_000, 5_000), json!([["memory", 2], ["cpu", 1]]), json!([41, 50])),
-        (most, &sizes, &[], cm(3_000, 5_000), json!([["memory", 2], ["cpu", 1]]), json!([58, 50])),
+        (least_allocated, &sizes[..], &[][..], cm(3_000, 5_000), equal_weights(), json!([37, 50])),
+        (most_allocated, &sizes, &[], cm(3_000, 5_000), equal_weights(), json!([62, 50])),
+        (balanced, &sizes, &[], cm(3_000, 5_000), equal_weights(), json!([87, 100])),
+        (least_allocated, &large, &full, cm(3_000, 5_000), equal_weights(), json!([57, 45])),
+        (most_allocated, &large, &full, cm(3_000, 5_000), equal_weights(), json!([42, 55])),
+        (balanced, &large, &full, cm(3_000, 5_000), equal_weights(), json!([82, 95])),
+        (balanced, &[cm(6_000, 10_000), cm(6_000, 10_000)], &full, cm(3_000, 0), equal_weights(), json!([50, 75])),
+        (least_allocated, &sizes, &[], cm(3_000, 5_000), json!([["memory", 2], ["cpu", 1]]), json!([41, 50])),
+        (most_allocated, &sizes, &[], cm(3_000, 5_000), json!([["memory", 2], ["cpu", 1]]), json!([58, 50])),
         // An extended resource counts when the pod asks for it and the node has it.
         (
-            least,
+            least_allocated,
             &[gpu(6_000, 10_000, 4), gpu(6_000, 10_000, 10)],
             &[],
             gpu(3_000, 5_000, 2),
@@ -99,29 +99,29 @@ fn nodes_are_scored_by_how_full_they_would_be() {
             json!([50, 60]),
         ),
         (
-            most,
+            most_allocated,
             &[gpu(6_000, 10_000, 4), gpu(6_000, 10_000, 10)],
             &[],
             gpu(3_000, 5_000, 2),
             with_gpu(),
             json!([50, 40]),
         ),
-        (least, &[cm(6_000, 10_000), gpu(6_000, 10_000, 4)], &[], cm(3_000, 5_000), with_gpu(), json!([50, 50])),
+        (least_allocated, &[cm(6_000, 10_000), gpu(6_000, 10_000, 4)], &[], cm(3_000, 5_000), with_gpu(), json!([50, 50])),
         (balanced, &[gpu(3_500, 40_000, 8), cm(3_500, 40_000)], &[], cm(3_000, 5_000), with_gpu(), json!([63, 63])),
-        // A container that says nothing counts 100 millicores and 200 MiB; a pod without containers counts nothing.
-        (most, &small, &[(0, silent()), (0, silent())], silent(), even(), json!([80, 30])),
-        (most, &small, &[], json!({}), even(), json!([0, 0])),
-        (balanced, &small, &[], silent(), even(), json!([0, 0])),
-        (least, &[json!({}), cm(0, 0)], &full, json!({}), even(), json!([0, 0])),
-        (least, &[json!({}), cm(0, 10_000)], &[], cm(3_000, 5_000), even(), json!([0, 50])),
-        (most, &[cm(1_000, 1_000)], &[], cm(3_000, 500), even(), json!([75])),
-        (least, &sizes, &[], cm(1, 1), json!([]), json!([0, 0])),
+        // A container without requests counts as 100 millicores and 200 MiB. A pod without containers counts as zero.
+        (most_allocated, &small, &[(0, no_requests()), (0, no_requests())], no_requests(), equal_weights(), json!([80, 30])),
+        (most_allocated, &small, &[], json!({}), equal_weights(), json!([0, 0])),
+        (balanced, &small, &[], no_requests(), equal_weights(), json!([0, 0])),
+        (least_allocated, &[json!({}), cm(0, 0)], &full, json!({}), equal_weights(), json!([0, 0])),
+        (least_allocated, &[json!({}), cm(0, 10_000)], &[], cm(3_000, 5_000), equal_weights(), json!([0, 50])),
+        (most_allocated, &[cm(1_000, 1_000)], &[], cm(3_000, 500), equal_weights(), json!([75])),
+        (least_allocated, &sizes, &[], cm(1, 1), json!([]), json!([0, 0])),
         (
             "NodeResourcesFit filter",
             &[cm(1_000, 1_000), cm(500, 400), cm(500, 1_000), json!({})],
             &[(2, cm(100, 0))],
             cm(500, 500),
-            even(),
+            equal_weights(),
             json!(["fits", "UnschedulableAndUnresolvable", "Unschedulable", "UnschedulableAndUnresolvable"]),
         ),
     ] {
@@ -135,22 +135,22 @@ fn a_shape_scores_nodes_by_what_is_requested_of_their_capacity() {
     let extended = |foo: u64, bar: u64| json!({"intel.com/foo": foo, "intel.com/bar": bar});
     let foo = || json!([["intel.com/foo", 1]]);
     let both = || json!([["intel.com/foo", 3], ["intel.com/bar", 5]]);
-    let even = || json!([["cpu", 1], ["memory", 1]]);
+    let equal_weights = || json!([["cpu", 1], ["memory", 1]]);
     let emptier = json!([[0, 10], [100, 0]]);
     let fuller = json!([[0, 0], [100, 1]]);
     let nodes = [extended(8, 4), extended(4, 8)];
     let sizes = [cm(4_000, 10_000), cm(6_000, 10_000)];
     for (nodes, existing, pod, weights, shape, expected) in [
-        (&sizes[..], &[][..], json!({}), even(), &emptier, json!([100, 100])),
-        (&sizes, &[], cm(3_000, 5_000), even(), &emptier, json!([38, 50])),
-        (&sizes, &[(0, cm(3_000, 5_000)), (1, cm(3_000, 5_000))], json!({}), even(), &emptier, json!([38, 50])),
+        (&sizes[..], &[][..], json!({}), equal_weights(), &emptier, json!([100, 100])),
+        (&sizes, &[], cm(3_000, 5_000), equal_weights(), &emptier, json!([38, 50])),
+        (&sizes, &[(0, cm(3_000, 5_000)), (1, cm(3_000, 5_000))], json!({}), equal_weights(), &emptier, json!([38, 50])),
         (&nodes, &[], json!({"intel.com/foo": 2}), foo(), &fuller, json!([2, 5])),
         (&nodes, &[(1, json!({"intel.com/foo": 2}))], json!({"intel.com/foo": 2}), foo(), &fuller, json!([2, 10])),
         (&nodes, &[], json!({"intel.com/foo": 4}), foo(), &fuller, json!([5, 10])),
         (&nodes, &[], extended(2, 2), both(), &fuller, json!([4, 3])),
-        // Beyond the capacity it is the end of the shape; a score of 0 is left out of the mean.
+        // Requests beyond the capacity use the last point of the shape. A score of 0 is left out of the mean.
         (&nodes, &[], json!({"intel.com/foo": 9}), foo(), &fuller, json!([10, 10])),
-        (&sizes, &[], cm(9_000, 5_000), even(), &emptier, json!([50, 50])),
+        (&sizes, &[], cm(9_000, 5_000), equal_weights(), &emptier, json!([50, 50])),
     ] {
         let mut case = resources("NodeResourcesFit/RequestedToCapacityRatio", nodes, existing, pod, weights);
         case["shape"] = shape.clone();
@@ -171,7 +171,7 @@ fn preferred_labels_count_with_their_weights() {
         (json!([term(3, json!([["cores", "Lt", ["7"]]]))]), json!([]), json!([0, 0, 0])),
         (json!([term(1, json!([["az", "NotIn", ["az1"]]]))]), json!([]), json!([100, 100, 0])),
         (json!([term(1, json!([["az", "DoesNotExist"]]))]), json!([]), json!([100, 100, 0])),
-        // No weight, and nothing asked for.
+        // Neither a term of weight 0 nor an empty term scores.
         (json!([term(0, foo()), term(5, json!([]))]), json!([]), json!([0, 0, 0])),
     ] {
         let case =
@@ -182,8 +182,8 @@ fn preferred_labels_count_with_their_weights() {
         "plugin": "NodeAffinity filter", "preferred": [], "added_affinity": [], "nodes": nodes,
         "required": [[["az", "Exists"]], [["cores", "Exists"]]], "node_selector": {"foo": "bar"},
     });
-    let no = "UnschedulableAndUnresolvable";
-    assert_expected("node_affinity", &case, &each(json!([no, no, "fits"])));
+    let unresolvable = "UnschedulableAndUnresolvable";
+    assert_expected("node_affinity", &case, &each(json!([unresolvable, unresolvable, "fits"])));
 }
 
 #[test]
@@ -191,21 +191,21 @@ fn taints_keep_away_what_does_not_tolerate_them() {
     let taint = |key: &str, value: &str, effect: &str| json!({"key": key, "value": value, "effect": effect});
     let hard = || json!([taint("dedicated", "user1", "NoSchedule")]);
     let fits = "fits";
-    let no = "UnschedulableAndUnresolvable";
+    let unresolvable = "UnschedulableAndUnresolvable";
     for (tolerations, taints, expected) in [
-        (json!([]), hard(), no),
+        (json!([]), hard(), unresolvable),
         (json!([]), json!([]), fits),
         (json!([{"key": "dedicated", "value": "user1", "effect": "NoSchedule"}]), hard(), fits),
         (json!([{"key": "dedicated", "operator": "", "value": "user1", "effect": ""}]), hard(), fits),
-        (json!([{"key": "dedicated", "operator": "Equal", "value": "user2", "effect": "NoSchedule"}]), hard(), no),
+        (json!([{"key": "dedicated", "operator": "Equal", "value": "user2", "effect": "NoSchedule"}]), hard(), unresolvable),
         (
             json!([{"key": "dedicated", "operator": "Equal", "value": "user1", "effect": "PreferNoSchedule"}]),
             hard(),
-            no,
+            unresolvable,
         ),
         (json!([{"key": "dedicated", "operator": "Equal", "value": "user1"}]), hard(), fits),
         (json!([{"operator": "Exists"}]), hard(), fits),
-        (json!([{"key": "dedicated", "operator": "Exists"}]), json!([taint("x", "", "NoExecute")]), no),
+        (json!([{"key": "dedicated", "operator": "Exists"}]), json!([taint("x", "", "NoExecute")]), unresolvable),
         (json!([]), json!([taint("x", "", "PreferNoSchedule")]), fits),
     ] {
         let case = json!({"plugin": "TaintToleration filter", "tolerations": tolerations, "taints": taints});
@@ -225,57 +225,57 @@ fn taints_keep_away_what_does_not_tolerate_them() {
 }
 
 #[test]
-fn pods_draw_and_repel_each_other() {
+fn interpod_affinity_scores_and_filters_nodes() {
     let term = |kind: &str, weight: Value, value: &str, topology: &str| json!({"kind": kind, "weight": weight, "match": [["security", "In", [value]]], "topology": topology});
-    let s = |value: &str| json!({"security": value});
+    let security = |value: &str| json!({"security": value});
     let pod = |node: &str, labels: Value, terms: Value| json!({"node": node, "labels": labels, "terms": terms});
     let regions = || json!({"n0": {"region": "China"}, "n1": {"region": "India"}, "n2": {"az": "az1"}});
-    let chinas = || {
+    let five_nodes = || {
         json!({
             "n0": {"region": "China"}, "n1": {"region": "India"}, "n2": {"region": "China"},
             "n3": {"region": "China"}, "n4": {"region": "India"},
         })
     };
-    let s2 = |node: &str| pod(node, s("S2"), json!([]));
+    let s2 = |node: &str| pod(node, security("S2"), json!([]));
     for (labels, terms, existing, nodes, hard, expected) in [
-        // Nothing counts.
-        (s("S1"), json!([]), json!([]), regions(), 1, json!([0, 0, 0])),
-        // Regions with more matching pods, and all nodes of a region alike.
+        // There are no terms and no pods.
+        (security("S1"), json!([]), json!([]), regions(), 1, json!([0, 0, 0])),
+        // Regions with more matching pods score higher, equally on all their nodes.
         (
-            s("S1"),
+            security("S1"),
             json!([term("affinity", json!(6), "S2", "region")]),
             json!([s2("n0"), s2("n0"), s2("n1"), s2("n2"), s2("n3"), s2("n4")]),
-            chinas(),
+            five_nodes(),
             1,
             json!([100, 0, 100, 100, 0]),
         ),
-        // Terms that others require, with the hard weight; it can be switched off.
+        // Required terms of existing pods count with `hard_pod_affinity_weight`, unless that is 0.
         (
-            s("S1"),
+            security("S1"),
             json!([]),
             json!([
-                pod("n0", s("S1"), json!([term("required_affinity", json!(null), "S1", "region")])),
-                pod("n1", s("S2"), json!([term("affinity", json!(null), "S1", "region")])),
+                pod("n0", security("S1"), json!([term("required_affinity", json!(null), "S1", "region")])),
+                pod("n1", security("S2"), json!([term("affinity", json!(null), "S1", "region")])),
             ]),
             regions(),
             1,
             json!([100, 100, 0]),
         ),
         (
-            s("S1"),
+            security("S1"),
             json!([]),
-            json!([pod("n0", s("S1"), json!([term("required", json!(null), "S1", "region")]))]),
+            json!([pod("n0", security("S1"), json!([term("required", json!(null), "S1", "region")]))]),
             regions(),
             0,
             json!([0, 0, 0]),
         ),
-        // Others that would rather be alone.
+        // Existing pods have a preferred anti-affinity.
         (
-            s("S1"),
+            security("S1"),
             json!([]),
             json!([
-                pod("n0", s("S1"), json!([term("anti", json!(5), "S1", "region")])),
-                pod("n1", s("S2"), json!([term("anti", json!(5), "S2", "region")])),
+                pod("n0", security("S1"), json!([term("anti", json!(5), "S1", "region")])),
+                pod("n1", security("S2"), json!([term("anti", json!(5), "S2", "region")])),
             ]),
             regions(),
             1,
@@ -283,18 +283,18 @@ fn pods_draw_and_repel_each_other() {
         ),
         // 8 for China, -5 for India, 0 elsewhere.
         (
-            s("S1"),
+            security("S1"),
             json!([term("affinity", json!(8), "S1", "region"), term("anti", json!(5), "S2", "region")]),
-            json!([pod("n0", s("S1"), json!([])), s2("n1")]),
+            json!([pod("n0", security("S1"), json!([])), s2("n1")]),
             regions(),
             1,
             json!([100, 0, 38]),
         ),
-        // Without a selector a term means no pod.
+        // A term without a selector matches no pod.
         (
-            s("S1"),
+            security("S1"),
             json!([{"kind": "affinity", "weight": 5, "topology": "region"}]),
-            json!([pod("n0", s("S1"), json!([]))]),
+            json!([pod("n0", security("S1"), json!([]))]),
             regions(),
             1,
             json!([0, 0, 0]),
@@ -307,21 +307,21 @@ fn pods_draw_and_repel_each_other() {
         assert_expected("interpod_affinity", &case, &each(expected));
     }
     let fits = "fits";
-    let no = "Unschedulable";
-    let never = "UnschedulableAndUnresolvable";
+    let unschedulable = "Unschedulable";
+    let unresolvable = "UnschedulableAndUnresolvable";
     let required = |kind: &str, value: &str| json!([term(kind, json!(null), value, "region")]);
     for (labels, terms, existing, expected) in [
         (
-            s("S1"),
+            security("S1"),
             required("required_affinity", "S1"),
-            json!([pod("n0", s("S1"), json!([]))]),
-            json!([fits, never, never]),
+            json!([pod("n0", security("S1"), json!([]))]),
+            json!([fits, unresolvable, unresolvable]),
         ),
-        // No pod meets it anywhere: the first of its group may go where there is a region.
-        (s("S1"), required("required_affinity", "S1"), json!([s2("n0")]), json!([fits, fits, never])),
-        (s("S2"), required("required_affinity", "S1"), json!([s2("n0")]), json!([never, never, never])),
-        (s("S1"), required("required_anti", "S2"), json!([s2("n1")]), json!([fits, no, fits])),
-        (s("S1"), json!([]), json!([pod("n0", s("S2"), required("required_anti", "S1"))]), json!([no, fits, fits])),
+        // No existing pod matches, so a pod that matches its own term may use any node with a region.
+        (security("S1"), required("required_affinity", "S1"), json!([s2("n0")]), json!([fits, fits, unresolvable])),
+        (security("S2"), required("required_affinity", "S1"), json!([s2("n0")]), json!([unresolvable, unresolvable, unresolvable])),
+        (security("S1"), required("required_anti", "S2"), json!([s2("n1")]), json!([fits, unschedulable, fits])),
+        (security("S1"), json!([]), json!([pod("n0", security("S2"), required("required_anti", "S1"))]), json!([unschedulable, fits, fits])),
     ] {
         let case = json!({
             "plugin": "InterPodAffinity filter", "pod_labels": labels, "pod_terms": terms, "existing": existing, "nodes": regions(),
@@ -331,7 +331,7 @@ fn pods_draw_and_repel_each_other() {
 }
 
 #[test]
-fn namespaces_decide_whom_a_term_means() {
+fn namespaces_limit_the_pods_that_a_term_matches() {
     for (pod, term, expected) in [
         (json!("team1"), json!({}), 0),
         (json!("default"), json!({}), 100),
@@ -341,22 +341,22 @@ fn namespaces_decide_whom_a_term_means() {
         (json!("team1"), json!({"namespace_selector": []}), 100),
         (json!("default"), json!({"namespace_selector": [["team", "Exists"]]}), 0),
     ] {
-        let mut with = json!({"kind": "affinity", "weight": 5, "match": [["app", "Exists"]], "topology": "region"});
-        with.as_object_mut().unwrap().extend(term.as_object().unwrap().clone());
+        let mut full_term = json!({"kind": "affinity", "weight": 5, "match": [["app", "Exists"]], "topology": "region"});
+        full_term.as_object_mut().unwrap().extend(term.as_object().unwrap().clone());
         let case = json!({
             "plugin": "InterPodAffinity score", "pod_labels": {"app": ""}, "pod_terms": [], "namespace": pod,
             "namespaces": {"team1": {"team": "1"}}, "hard_pod_affinity_weight": 1,
-            "existing": [{"node": "n0", "labels": {}, "terms": [with]}],
+            "existing": [{"node": "n0", "labels": {}, "terms": [full_term]}],
             "nodes": {"n0": {"region": "a"}, "n1": {"region": "b"}},
         });
         assert_expected("interpod_affinity", &case, &each(json!([expected, 0])));
     }
 }
 
-/// `count` pods with these labels on each node.
+/// Returns `count` pods with `labels` for each `(node, count)`.
 fn pods(counts: &[(&str, usize)], labels: &Value) -> Vec<Value> {
-    let on = |(node, count): &(&str, usize)| vec![json!({"node": node, "labels": labels}); *count];
-    counts.iter().flat_map(on).collect()
+    let pods_on_node = |(node, count): &(&str, usize)| vec![json!({"node": node, "labels": labels}); *count];
+    counts.iter().flat_map(pods_on_node).collect()
 }
 
 const HOSTNAME: &str = "kubernetes.io/hostname";
@@ -364,25 +364,25 @@ const HOSTNAME: &str = "kubernetes.io/hostname";
 #[test]
 fn even_spreading_is_scored() {
     let foo = json!({"foo": ""});
-    let on = |topology: &str, selector: &str| json!({"max_skew": 1, "topology": topology, "selector": [[selector, "Exists", []]]});
+    let constraint = |topology: &str, selector: &str| json!({"max_skew": 1, "topology": topology, "selector": [[selector, "Exists", []]]});
     let hosts =
         |names: &[&str]| -> Value { names.iter().map(|name| ((*name).to_owned(), json!({HOSTNAME: name}))).collect() };
     let zones = |names: &[(&str, &str)]| -> Value {
         names.iter().map(|(name, zone)| ((*name).to_owned(), json!({HOSTNAME: name, "zone": zone}))).collect()
     };
-    let four = [("a", "1"), ("b", "1"), ("x", "2"), ("y", "2")];
-    let lone = |node: &str, labels: Value| json!({"node": node, "labels": labels});
+    let zoned_nodes = [("a", "1"), ("b", "1"), ("x", "2"), ("y", "2")];
+    let pod_on = |node: &str, labels: Value| json!({"node": node, "labels": labels});
     let mut missing = hosts(&["a", "x"]);
     missing["b"] = json!({"n": "b"});
     let nodes3 = || json!({"a": {"node": "a"}, "b": {"node": "b"}, "c": {"node": "c"}});
-    let mut min_domains = on("node", "foo");
+    let mut min_domains = constraint("node", "foo");
     min_domains["min_domains"] = json!(10);
     min_domains["max_skew"] = json!(2);
-    let mut ignoring = on("node", "foo");
+    let mut ignoring = constraint("node", "foo");
     ignoring["node_affinity_policy"] = json!("Ignore");
     for (constraints, pods, candidates, others, extra, expected) in [
         (
-            json!([on(HOSTNAME, "foo")]),
+            json!([constraint(HOSTNAME, "foo")]),
             pods(&[("a", 4), ("b", 2), ("x", 1), ("y", 3)], &foo),
             hosts(&["a", "b", "x"]),
             hosts(&["y"]),
@@ -390,7 +390,7 @@ fn even_spreading_is_scored() {
             json!({"a": 33, "b": 83, "x": 100}),
         ),
         (
-            json!([on(HOSTNAME, "foo")]),
+            json!([constraint(HOSTNAME, "foo")]),
             pods(&[("a", 4), ("b", 2), ("x", 1), ("y", 3)], &foo),
             missing,
             hosts(&["y"]),
@@ -398,22 +398,22 @@ fn even_spreading_is_scored() {
             json!({"a": 16, "b": 0, "x": 100}),
         ),
         (
-            json!([on("zone", "foo")]),
+            json!([constraint("zone", "foo")]),
             pods(&[("a", 4), ("b", 2), ("x", 1), ("y", 3)], &foo),
-            zones(&four[..3]),
-            zones(&four[3..]),
+            zones(&zoned_nodes[..3]),
+            zones(&zoned_nodes[3..]),
             json!({}),
             json!({"a": 75, "b": 75, "x": 100}),
         ),
         (
-            json!([on("zone", "foo"), on(HOSTNAME, "bar")]),
+            json!([constraint("zone", "foo"), constraint(HOSTNAME, "bar")]),
             vec![
-                lone("a", json!({"foo": ""})),
-                lone("b", json!({"foo": "", "bar": ""})),
-                lone("y", json!({"foo": ""})),
-                lone("y", json!({"bar": ""})),
+                pod_on("a", json!({"foo": ""})),
+                pod_on("b", json!({"foo": "", "bar": ""})),
+                pod_on("y", json!({"foo": ""})),
+                pod_on("y", json!({"bar": ""})),
             ],
-            zones(&four),
+            zones(&zoned_nodes),
             json!({}),
             json!({}),
             json!({"a": 60, "b": 20, "x": 100, "y": 60}),
@@ -428,7 +428,7 @@ fn even_spreading_is_scored() {
         ),
         // Nodes that node affinity rules out count no pods, unless that is to be ignored.
         (
-            json!([on("node", "foo")]),
+            json!([constraint("node", "foo")]),
             pods(&[("a", 2), ("b", 1), ("c", 1)], &foo),
             nodes3(),
             json!({}),
@@ -466,54 +466,54 @@ fn even_spreading_is_scored() {
 #[test]
 fn uneven_spreading_is_refused() {
     let foo = json!({"foo": ""});
-    let on = |topology: &str, max_skew: u32, min_domains: Value| json!({"max_skew": max_skew, "topology": topology, "selector": [["foo", "Exists", []]], "min_domains": min_domains});
+    let constraint = |topology: &str, max_skew: u32, min_domains: Value| json!({"max_skew": max_skew, "topology": topology, "selector": [["foo", "Exists", []]], "min_domains": min_domains});
     let node = |name: &str, zone: &str| json!({"zone": zone, "node": name});
     let nodes = || json!({"a": node("a", "1"), "b": node("b", "1"), "x": node("x", "2"), "y": node("y", "2")});
-    let three = || json!({"a": node("a", "1"), "b": node("b", "2"), "x": node("x", "3")});
+    let three_zones = || json!({"a": node("a", "1"), "b": node("b", "2"), "x": node("x", "3")});
     let uneven = || pods(&[("a", 2), ("b", 1), ("y", 3)], &json!({"foo": ""}));
     let fits = "fits";
-    let no = "Unschedulable";
-    let never = "UnschedulableAndUnresolvable";
-    let all = |a: &str, b: &str, x: &str, y: &str| json!({"a": a, "b": b, "x": x, "y": y});
-    let mut odd = nodes();
-    odd["b"] = json!({"zon": "1", "node": "b"});
-    let bare = json!({"max_skew": 1, "topology": "node", "selector": null});
+    let unschedulable = "Unschedulable";
+    let unresolvable = "UnschedulableAndUnresolvable";
+    let statuses = |a: &str, b: &str, x: &str, y: &str| json!({"a": a, "b": b, "x": x, "y": y});
+    let mut with_misspelt_zone = nodes();
+    with_misspelt_zone["b"] = json!({"zon": "1", "node": "b"});
+    let no_selector = json!({"max_skew": 1, "topology": "node", "selector": null});
     for (constraints, pods, nodes, excluded, expected) in [
-        (json!([on("node", 1, json!(null))]), uneven(), nodes(), json!([]), all(no, no, fits, no)),
-        (json!([on("node", 2, json!(null))]), uneven(), nodes(), json!([]), all(no, fits, fits, no)),
-        (json!([on("zone", 1, json!(null))]), uneven(), nodes(), json!([]), all(fits, fits, fits, fits)),
+        (json!([constraint("node", 1, json!(null))]), uneven(), nodes(), json!([]), statuses(unschedulable, unschedulable, fits, unschedulable)),
+        (json!([constraint("node", 2, json!(null))]), uneven(), nodes(), json!([]), statuses(unschedulable, fits, fits, unschedulable)),
+        (json!([constraint("zone", 1, json!(null))]), uneven(), nodes(), json!([]), statuses(fits, fits, fits, fits)),
         (
-            json!([on("zone", 1, json!(null)), on("node", 1, json!(null))]),
+            json!([constraint("zone", 1, json!(null)), constraint("node", 1, json!(null))]),
             uneven(),
             nodes(),
             json!([]),
-            all(no, no, fits, no),
+            statuses(unschedulable, unschedulable, fits, unschedulable),
         ),
-        (json!([on("node", 1, json!(null))]), uneven(), nodes(), json!(["b", "x"]), all(fits, fits, fits, no)),
+        (json!([constraint("node", 1, json!(null))]), uneven(), nodes(), json!(["b", "x"]), statuses(fits, fits, fits, unschedulable)),
         (
-            json!([on("zone", 1, json!(null))]),
+            json!([constraint("zone", 1, json!(null))]),
             pods(&[("a", 1), ("b", 1), ("x", 1), ("y", 1)], &foo),
-            odd,
+            with_misspelt_zone,
             json!([]),
-            all(fits, never, no, no),
+            statuses(fits, unresolvable, unschedulable, unschedulable),
         ),
-        (json!([on("rack", 1, json!(null))]), vec![], nodes(), json!([]), all(never, never, never, never)),
+        (json!([constraint("rack", 1, json!(null))]), vec![], nodes(), json!([]), statuses(unresolvable, unresolvable, unresolvable, unresolvable)),
         (
-            json!([on("node", 2, json!(4))]),
+            json!([constraint("node", 2, json!(4))]),
             pods(&[("a", 2), ("b", 2), ("x", 1)], &foo),
-            three(),
+            three_zones(),
             json!([]),
-            json!({"a": no, "b": no, "x": fits}),
+            json!({"a": unschedulable, "b": unschedulable, "x": fits}),
         ),
         (
-            json!([on("node", 2, json!(3))]),
+            json!([constraint("node", 2, json!(3))]),
             pods(&[("a", 2), ("b", 2), ("x", 1)], &foo),
-            three(),
+            three_zones(),
             json!([]),
             json!({"a": fits, "b": fits, "x": fits}),
         ),
-        (json!([bare]), uneven(), nodes(), json!([]), all(fits, fits, fits, fits)),
-        (json!([on("node", 1, json!(null))]), vec![], json!({}), json!([]), json!({})),
+        (json!([no_selector]), uneven(), nodes(), json!([]), statuses(fits, fits, fits, fits)),
+        (json!([constraint("node", 1, json!(null))]), vec![], json!({}), json!([]), json!({})),
     ] {
         let case = json!({
             "plugin": "PodTopologySpread filter", "pod_labels": foo, "constraints": constraints, "pods": pods,
@@ -525,15 +525,15 @@ fn uneven_spreading_is_refused() {
 
 #[test]
 fn preemption_costs_as_little_as_it_can() {
-    /// Pods of a node: priority, CPU, start.
+    /// Builds a node from its pods' priority, CPU and start time.
     fn node(name: &str, pods: &[(i32, u32, i64)]) -> (String, Value) {
-        let pod = |(place, (priority, cpu, start)): (usize, &(i32, u32, i64))| json!({"name": format!("{name}.{place}"), "priority": priority, "cpu": cpu, "start_time": start});
+        let pod = |(index, (priority, cpu, start)): (usize, &(i32, u32, i64))| json!({"name": format!("{name}.{index}"), "priority": priority, "cpu": cpu, "start_time": start});
         (name.to_owned(), pods.iter().enumerate().map(pod).collect())
     }
     const LOW: i32 = 0;
     const MID: i32 = 100;
     for (cpu, nodes, chosen, victims) in [
-        // Two low ones rather than one of middle priority and a low one, and that rather than two of middle priority.
+        // Two low-priority victims are better than one low and one middle, which are better than two middle.
         (
             500,
             vec![
@@ -544,28 +544,28 @@ fn preemption_costs_as_little_as_it_can() {
             json!("n3"),
             json!(["n3.0", "n3.1"]),
         ),
-        // The lower sum of priorities.
+        // The lower sum of victim priorities wins.
         (
             500,
             vec![node("n1", &[(MID, 300, 0), (MID, 200, 0)]), node("n2", &[(MID, 300, 0), (LOW, 200, 0)])],
             json!("n2"),
             json!(["n2.0", "n2.1"]),
         ),
-        // Fewer at the same sum of priorities would be another sum: counted from the lowest there is.
+        // Priorities are summed relative to the lowest possible one, so an extra victim with a negative priority still costs more.
         (
             500,
             vec![node("n1", &[(MID, 100, 0), (-MID, 400, 0)]), node("n2", &[(MID, 500, 0)])],
             json!("n2"),
             json!(["n2.0"]),
         ),
-        // Every pod that can stay stays, the most important first, then the one that started earlier.
+        // Pods are spared where possible, by higher priority and then by earlier start.
         (200, vec![node("n1", &[(LOW, 200, 0), (MID, 200, 5), (MID, 100, 3)])], json!("n1"), json!(["n1.0"])),
         (300, vec![node("n1", &[(MID, 200, 5), (MID, 200, 3), (MID, 100, 4)])], json!("n1"), json!(["n1.2", "n1.0"])),
         (200, vec![node("n1", &[(-5, 200, 0), (LOW, 200, 9), (MID, 100, 9)])], json!("n1"), json!(["n1.0"])),
-        // Two nodes cost the same: the later start.
+        // At equal cost, the node whose victim started later wins.
         (500, vec![node("n1", &[(LOW, 500, 1)]), node("n2", &[(LOW, 500, 2)])], json!("n2"), json!(["n2.0"])),
         (500, vec![node("n1", &[(LOW, 500, 2)]), node("n2", &[(LOW, 500, 2)])], json!("n1"), json!(["n1.0"])),
-        // No pod has to go; no pod may go; nothing helps.
+        // No eviction is needed; no pod may be evicted; evictions do not help.
         (500, vec![node("n1", &[(LOW, 500, 2)]), node("n2", &[])], json!("n2"), json!([])),
         (500, vec![node("n1", &[(1_000, 500, 2)])], json!(null), json!([])),
         (501, vec![node("n1", &[(LOW, 500, 2)])], json!(null), json!([])),
@@ -617,7 +617,7 @@ fn the_autoscaler_multiplies_pods_by_the_ratio() {
 }
 
 #[test]
-fn what_makes_no_sense_is_an_error_in_its_place() {
+fn invalid_input_is_reported_with_its_path() {
     let documents =
         serde_json::Deserializer::from_str(include_str!("../../../../tests/oracles/kube.json")).into_iter::<Value>();
     let documents: Vec<Value> = documents.map(|document| document.expect("a document")).collect();
@@ -763,7 +763,7 @@ fn what_makes_no_sense_is_an_error_in_its_place() {
         let mut case = case(kind, plugin);
         *case.pointer_mut(path).unwrap_or_else(|| panic!("{kind} has {path}")) = value;
         let error = &answer(kind, &case)["error"];
-        let seen = format!("{}: {}", error["path"].as_str().unwrap_or(""), error["message"].as_str().unwrap_or(""));
-        assert!(seen.starts_with(&format!("cases[0].{expected}")), "{seen}\n{expected}");
+        let actual = format!("{}: {}", error["path"].as_str().unwrap_or(""), error["message"].as_str().unwrap_or(""));
+        assert!(actual.starts_with(&format!("cases[0].{expected}")), "{actual}\n{expected}");
     }
 }

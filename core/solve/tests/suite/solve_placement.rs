@@ -1,21 +1,19 @@
-//! Exercises on placement that are wrong, empty or at the edge: every answer has its place in the list.
+//! Tests placement exercises with invalid, empty and extreme input. Every case must get its own entry in the output.
 //!
-//! Collections of instances that may not be copied here are tried when `SWITCHYARD_INSTANCES` names a file of them:
-//! `{kind: [case, ...]}`, each case with what is given and the `optimum`, `optimum_min`, `optimum_max` or `heuristics`
-//! to be found.
+//! Benchmark instances that cannot be redistributed are tested if `SWITCHYARD_INSTANCES` names a file of the form `{kind: [case, ...]}`. Each case has its input and the expected `optimum`, `optimum_min`, `optimum_max` or `heuristics`.
 
 use serde_json::{Value, json};
 use switchyard_solve::solve;
 
-/// The answers to these cases, and whether all of them were solved.
+/// Returns the answers to `cases`, and whether all were solved.
 fn answers(kind: &str, cases: &[Value]) -> (Vec<Value>, bool) {
     let answers = solve(&json!({"kind": format!("placement/{kind}"), "cases": cases}).to_string());
     let list: Value = serde_json::from_str(&answers.text).expect("answers are JSON");
     (list.as_array().expect("answers are a list").clone(), answers.all_solved)
 }
 
-/// A case of every kind that is solved.
-fn good() -> [(&'static str, Value); 9] {
+/// Returns one valid case of every kind.
+/*>>valid_cases*/ fn good() -> [(&'static str, Value); 9] {
     [
         ("job_shop", json!({"machines": 2, "jobs": [[[0, 3], [1, 2]], [[1, 4], [0, 1]]]})),
         ("bin_packing_1d", json!({"capacity": 10, "items": [6, 5, 4]})),
@@ -68,9 +66,9 @@ fn every_kind_has_the_fields_that_are_promised() {
         json!({"start_waves": [["db"], ["web"]], "lexicographic_topological_order": ["db", "web"]}),
     ];
     for ((kind, mut case), expected) in good().into_iter().zip(expected) {
-        let (seen, all_solved) = answers(kind, std::slice::from_ref(&case));
+        let (actual, all_solved) = answers(kind, std::slice::from_ref(&case));
         assert!(all_solved);
-        assert_eq!(seen[0], expected, "{kind}");
+        assert_eq!(actual[0], expected, "{kind}");
         // The name comes back, and unknown fields are ignored.
         case["name"] = json!("n");
         case["remark"] = json!([1]);
@@ -81,24 +79,24 @@ fn every_kind_has_the_fields_that_are_promised() {
 }
 
 #[test]
-fn a_field_that_is_missing_or_of_another_type_is_an_error_in_its_place() {
-    for (kind, good) in good() {
-        for key in good.as_object().unwrap().keys() {
-            for spoilt in [Value::Null, json!("word"), json!(-1), json!({"a": 1}), json!([[["deep"]]])] {
-                let mut case = good.clone();
-                case[key] = spoilt.clone();
-                let (seen, all_solved) = answers(kind, &[case, good.clone()]);
-                let path = seen[0]["error"]["path"].as_str().unwrap_or_default();
-                assert!(path.starts_with(&format!("cases[0].{key}")), "{kind} {key} {spoilt}: {}", seen[0]);
+fn missing_or_mistyped_field_is_reported_with_its_path() {
+    for (kind, valid) in good() {
+        for key in valid.as_object().unwrap().keys() {
+            for invalid in [Value::Null, json!("word"), json!(-1), json!({"a": 1}), json!([[["deep"]]])] {
+                let mut case = valid.clone();
+                case[key] = invalid.clone();
+                let (actual, all_solved) = answers(kind, &[case, valid.clone()]);
+                let path = actual[0]["error"]["path"].as_str().unwrap_or_default();
+                assert!(path.starts_with(&format!("cases[0].{key}")), "{kind} {key} {invalid}: {}", actual[0]);
                 assert!(!all_solved, "{kind}: the other case is solved all the same");
-                assert!(seen[1].get("error").is_none(), "{kind}: the other case is solved all the same");
+                assert!(actual[1].get("error").is_none(), "{kind}: the other case is solved all the same");
             }
         }
     }
 }
 
 #[test]
-fn what_cannot_be_done_is_said() {
+fn infeasible_cases_are_reported() {
     for (kind, case, expected) in [
         (
             "bin_packing_1d",
@@ -154,7 +152,7 @@ fn what_cannot_be_done_is_said() {
 }
 
 #[test]
-fn nothing_and_decimals_and_the_largest_numbers_are_solved() {
+fn empty_decimal_and_huge_inputs_are_solved() {
     let large = 1_u64 << 53;
     for (kind, case, key, expected) in [
         ("job_shop", json!({"machines": 1, "jobs": []}), "optimum", json!(0)),
@@ -189,12 +187,12 @@ fn nothing_and_decimals_and_the_largest_numbers_are_solved() {
             json!([]),
         ),
     ] {
-        let seen = answers(kind, std::slice::from_ref(&case)).0.remove(0);
-        let same = match (seen[key].as_f64(), expected.as_f64()) {
-            (Some(seen), Some(expected)) => (seen - expected).abs() < 1e-9 * expected.max(1.0),
-            _ => seen[key] == expected,
+        let actual = answers(kind, std::slice::from_ref(&case)).0.remove(0);
+        let same = match (actual[key].as_f64(), expected.as_f64()) {
+            (Some(actual), Some(expected)) => (actual - expected).abs() < 1e-9 * expected.max(1.0),
+            _ => actual[key] == expected,
         };
-        assert!(same, "{kind} {case}: {seen}");
+        assert!(same, "{kind} {case}: {actual}");
     }
 }
 
@@ -206,13 +204,13 @@ fn instances_of_other_collections_are_solved_to_their_optima() {
     let kinds: Value = serde_json::from_str(&text).expect("the file is JSON");
     for (kind, cases) in kinds.as_object().expect("kinds with their cases") {
         for case in cases.as_array().expect("a list of cases") {
-            let seen = answers(kind, std::slice::from_ref(case)).0.remove(0);
+            let actual = answers(kind, std::slice::from_ref(case)).0.remove(0);
             for key in ["optimum", "optimum_min", "optimum_max", "heuristics"] {
                 if let Some(expected) = case.get(key) {
-                    assert_eq!(&seen[key], expected, "{kind} {}: {key}", case["name"]);
+                    assert_eq!(&actual[key], expected, "{kind} {}: {key}", case["name"]);
                 }
             }
-            assert_ne!(seen["proved"], false, "{kind} {}", case["name"]);
+            assert_ne!(actual["proved"], false, "{kind} {}", case["name"]);
         }
     }
 }

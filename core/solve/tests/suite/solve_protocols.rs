@@ -1,44 +1,43 @@
-//! The rules of the protocols beside Raft, each by the cases that cite it. They go through `solve`, so through the code
-//! that worlds run.
+//! Tests each rule of the protocols other than Raft with the cases that cite it. The cases go through `solve`, which uses the same protocol code as simulations.
 //!
 //! A case asserts only the keys that its `then` has. Each message under `sends` must be among those sent.
 
 use serde_json::{Value, json};
 use switchyard_solve::solve;
 
-/// Every case with its kind.
+/// Returns every case as `(kind, case)`.
 fn cases() -> Vec<(Value, Value)> {
     let documents = serde_json::Deserializer::from_str(include_str!("../../../../tests/oracles/protocols.json"))
         .into_iter::<Value>();
-    let of = |document: Value| {
+    let cases_of = |document: Value| {
         let cases = document["cases"].as_array().unwrap().clone();
         cases.into_iter().map(move |case| (document["kind"].clone(), case))
     };
-    documents.map(Result::unwrap).flat_map(of).collect()
+    documents.map(Result::unwrap).flat_map(cases_of).collect()
 }
 
 fn answer(kind: &Value, case: &Value) -> Value {
     serde_json::from_str::<Value>(&solve(&json!({"kind": kind, "cases": [case]}).to_string()).text).unwrap()[0].take()
 }
 
-fn holds(expected: &Value, seen: &Value) -> bool {
-    match (expected, seen) {
-        (Value::Object(expected), Value::Object(_)) => expected.iter().all(|(key, value)| holds(value, &seen[key])),
-        (Value::Array(expected), Value::Array(seen)) => {
-            expected.len() == seen.len() && expected.iter().zip(seen).all(|(expected, seen)| holds(expected, seen))
+fn holds(expected: &Value, actual: &Value) -> bool {
+    match (expected, actual) {
+        (Value::Object(expected), Value::Object(_)) => expected.iter().all(|(key, value)| holds(value, &actual[key])),
+        (Value::Array(expected), Value::Array(actual)) => {
+            expected.len() == actual.len() && expected.iter().zip(actual).all(|(expected, actual)| holds(expected, actual))
         }
-        (Value::Number(expected), Value::Number(seen)) => expected.as_f64() == seen.as_f64(),
-        _ => expected == seen,
+        (Value::Number(expected), Value::Number(actual)) => expected.as_f64() == actual.as_f64(),
+        _ => expected == actual,
     }
 }
 
 fn check(ids: &str) {
     for (kind, mut case) in cases().into_iter().filter(|(_, case)| ids.split(' ').any(|id| case["id"] == id)) {
-        let then = case["then"].take();
+        let expectations = case["then"].take();
         let answer = answer(&kind, &case);
         assert!(answer["error"].is_null(), "{}: {answer}", case["id"]);
         let is_sent = |wanted: &Value| answer["sends"].as_array().unwrap().iter().any(|sent| holds(wanted, sent));
-        for (key, expected) in then.as_object().unwrap() {
+        for (key, expected) in expectations.as_object().unwrap() {
             let is_met = match (key.as_str(), expected) {
                 ("sends", Value::Array(wanted)) => wanted.iter().all(is_sent),
                 ("sendsNot", Value::Array(unwanted)) => !unwanted.iter().any(is_sent),
@@ -118,15 +117,15 @@ rules! {
     scripts_differ_in_what_was_open: "revived-raft revived-multi_paxos revived-zab lost-multi_paxos lost-zab lost-vr gap-multi_paxos gap-vr";
 }
 
-/// The places of all values in a document.
+/// Returns the JSON pointers of all values nested in `value`.
 #[cfg(not(target_arch = "wasm32"))]
-fn pointers(value: &Value, at: &str) -> Vec<String> {
-    let below: Vec<_> = match value {
-        Value::Object(fields) => fields.iter().map(|(key, value)| (format!("{at}/{key}"), value)).collect(),
-        Value::Array(items) => items.iter().enumerate().map(|(key, value)| (format!("{at}/{key}"), value)).collect(),
+fn pointers(value: &Value, pointer: &str) -> Vec<String> {
+    let children: Vec<_> = match value {
+        Value::Object(fields) => fields.iter().map(|(key, value)| (format!("{pointer}/{key}"), value)).collect(),
+        Value::Array(items) => items.iter().enumerate().map(|(key, value)| (format!("{pointer}/{key}"), value)).collect(),
         _ => Vec::new(),
     };
-    below.into_iter().flat_map(|(at, value)| pointers(value, &at).into_iter().chain([at])).collect()
+    children.into_iter().flat_map(|(pointer, value)| pointers(value, &pointer).into_iter().chain([pointer])).collect()
 }
 
 #[cfg(not(target_arch = "wasm32"))]
@@ -135,12 +134,12 @@ fn a_case_with_any_value_replaced_gets_an_answer_or_an_error() {
     let mut panics = Vec::new();
     for (kind, mut case) in cases() {
         case["then"].take();
-        for at in pointers(&case, "") {
-            for other in [json!(null), json!(0), json!(1), json!(3), json!(1_000_000_000), json!("x"), json!([])] {
+        for pointer in pointers(&case, "") {
+            for replacement in [json!(null), json!(0), json!(1), json!(3), json!(1_000_000_000), json!("x"), json!([])] {
                 let mut changed = case.clone();
-                *changed.pointer_mut(&at).unwrap() = other.clone();
+                *changed.pointer_mut(&pointer).unwrap() = replacement.clone();
                 if !std::panic::catch_unwind(|| answer(&kind, &changed).is_object()).unwrap_or(false) {
-                    panics.push(format!("{} {at} {other}", case["id"].as_str().unwrap()));
+                    panics.push(format!("{} {pointer} {replacement}", case["id"].as_str().unwrap()));
                 }
             }
         }

@@ -1,4 +1,4 @@
-//! Raft's published vectors, through `solve`, so by the leaf that worlds run.
+//! Runs published Raft test vectors through `solve`, which uses the same Raft code as simulations.
 //!
 //! A vector asserts only the keys that its `then` has. A list for a role means any of them; each message under `sends`
 //! must be among those sent; a text such as `<2` compares a number.
@@ -13,7 +13,7 @@ fn document(kind: &str) -> Value {
     documents.find(|document| document["kind"] == kind).expect("the file has this kind")
 }
 
-/// Each case with its answer.
+/// Returns each case of `kind` with its answer.
 fn answered(kind: &str) -> Vec<(Value, Value)> {
     let document = document(kind);
     let answers = solve(&document.to_string());
@@ -21,7 +21,7 @@ fn answered(kind: &str) -> Vec<(Value, Value)> {
     document["cases"].as_array().expect("cases are a list").iter().cloned().zip(answers).collect()
 }
 
-fn holds(expected: &Value, seen: &Value) -> bool {
+fn holds(expected: &Value, actual: &Value) -> bool {
     let compared = |text: &str, number: u64| {
         let (sign, bound) = text.split_at(text.find(|c: char| c.is_ascii_digit())?);
         let bound: u64 = bound.parse().ok()?;
@@ -33,14 +33,14 @@ fn holds(expected: &Value, seen: &Value) -> bool {
             _ => None,
         }
     };
-    match (expected, seen) {
-        (Value::Object(expected), Value::Object(seen)) => {
-            expected.iter().all(|(key, value)| holds(value, seen.get(key).unwrap_or(&Value::Null)))
+    match (expected, actual) {
+        (Value::Object(expected), Value::Object(actual)) => {
+            expected.iter().all(|(key, value)| holds(value, actual.get(key).unwrap_or(&Value::Null)))
         }
         (Value::String(text), Value::Number(number)) => {
             number.as_u64().and_then(|number| compared(text, number)) == Some(true)
         }
-        (expected, seen) => expected == seen,
+        (expected, actual) => expected == actual,
     }
 }
 
@@ -55,7 +55,7 @@ fn claim_holds(key: &str, expected: &Value, answer: &Value) -> bool {
 }
 
 #[test]
-fn servers_do_what_the_published_vectors_say() {
+fn raft_matches_the_published_vectors() {
     let cases = answered("raft/vectors");
     assert_eq!(cases.len(), 35);
     for (case, answer) in cases {
@@ -80,10 +80,10 @@ fn figure_7_is_repaired_and_quorums_are_counted() {
     }
 }
 
-/// What must be answered is a state and what happens to it; anything else is an error that says where.
+/// A case needs a valid state and valid events.
 #[test]
-fn what_makes_no_sense_is_an_error_in_its_place() {
-    let given = json!({"role": "follower", "term": 1, "log": [1]});
+fn invalid_input_is_reported_with_its_path() {
+    let initial = json!({"role": "follower", "term": 1, "log": [1]});
     for (change, path, message) in [
         (json!({"voters": null}), "voters", "missing: expected a list"),
         (json!({"self": 99}), "self", "expected a whole number from 0 to 15, not 99"),
@@ -94,7 +94,7 @@ fn what_makes_no_sense_is_an_error_in_its_place() {
         (json!({"when": [{"type": "AppendEntries", "from": 2, "term": 1}]}), "when[0].prevLogIndex", "missing"),
         (json!({"options": {"preVote": 1}}), "options.preVote", "expected true or false"),
     ] {
-        let mut case = json!({"self": 1, "voters": [1, 2, 3], "given": given, "when": []});
+        let mut case = json!({"self": 1, "voters": [1, 2, 3], "given": initial, "when": []});
         for (key, value) in change.as_object().unwrap() {
             case[key] = value.clone();
         }
@@ -108,11 +108,11 @@ fn what_makes_no_sense_is_an_error_in_its_place() {
     assert!(answers.text.contains("expected terms before the leader's, 3"), "{}", answers.text);
 }
 
-/// What a leader whose log begins after a snapshot of 5 entries does, as far as it is told.
-fn leader(given: &str, when: &str) -> Value {
+/// Returns the answer for a leader whose log follows a snapshot of 5 entries. `extra_state` and `events` are JSON fragments.
+fn leader(extra_state: &str, events: &str) -> Value {
     let case = format!(
         r#"{{"kind": "raft/vectors", "cases": [{{"self": 0, "voters": [0, 1, 2], "given": {{"term": 4, "role": "leader",
-            "snapshot": {{"index": 5, "term": 2}}, "log": [2, 3], "commit": 5{given}}}, "when": [{when}]}}]}}"#
+            "snapshot": {{"index": 5, "term": 2}}, "log": [2, 3], "commit": 5{extra_state}}}, "when": [{events}]}}]}}"#
     );
     let answers: Vec<Value> = serde_json::from_str(&solve(&case).text).expect("answers are JSON");
     answers[0].clone()
@@ -144,8 +144,8 @@ fn a_hint_counts_under_any_of_its_names_and_after_an_earlier_refusal() {
         r#", "matchIndex": 2"#,
         r#", "last_log_index": 4"#,
     ];
-    for when in hints.iter().flat_map(|hint| [refusal(hint), format!("{}, {}", refusal(""), refusal(hint))]) {
-        assert_eq!(leader("", &when)["sends"][0]["type"], "InstallSnapshot", "{when}");
+    for events in hints.iter().flat_map(|hint| [refusal(hint), format!("{}, {}", refusal(""), refusal(hint))]) {
+        assert_eq!(leader("", &events)["sends"][0]["type"], "InstallSnapshot", "{events}");
     }
     assert_eq!(leader("", &refusal(r#", "hint": 6"#))["sends"][0]["prevLogIndex"], 6);
 }
@@ -154,7 +154,7 @@ fn a_hint_counts_under_any_of_its_names_and_after_an_earlier_refusal() {
 /// aborts the transfer and resumes accepting client requests."
 #[test]
 fn a_transfer_is_given_up_after_an_election_timeout() {
-    let length = |when: &str| leader("", when)["log"].as_array().map(Vec::len);
+    let length = |events: &str| leader("", events)["log"].as_array().map(Vec::len);
     let transfer = r#"{"type": "TransferLeader", "to": 1}"#;
     let request = r#"{"type": "ClientRequest"}"#;
     assert_eq!(length(&format!("{transfer}, {request}")), Some(2));

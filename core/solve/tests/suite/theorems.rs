@@ -1,4 +1,4 @@
-//! What is proved of scheduling policies, tried on random instances. Every instance is solved by the world.
+//! Tests theorems about scheduling policies by simulating random instances.
 //!
 //! A failure shows the jobs; paste them into `switchyard solve` to see the schedule.
 
@@ -14,7 +14,7 @@ use switchyard_solve::solve;
 use switchyard_trace::trace::{Event, EventKind, Trace};
 use switchyard_world::world::World;
 
-/// Jobs with an id, an arrival, a length, a priority, and tickets that are their weight too.
+/// Generates jobs with an id, an arrival, a length, a priority, and a number that serves as both tickets and weight.
 fn jobs() -> impl Strategy<Value = Value> {
     let job = (0..25_u32, 1..10_u32, 0..4_i32, 1..9_u32);
     proptest::collection::vec(job, 1..14).prop_map(|jobs| {
@@ -25,7 +25,7 @@ fn jobs() -> impl Strategy<Value = Value> {
     })
 }
 
-/// The same jobs with one field of all set to one value.
+/// Returns a copy of `jobs` with the field `key` set to `value` in each.
 fn with(jobs: &Value, key: &str, value: i64) -> Value {
     let mut jobs = jobs.clone();
     for job in jobs.as_array_mut().into_iter().flatten() {
@@ -46,7 +46,7 @@ fn mean_turnaround(policy: &str, params: &Value, jobs: &Value) -> f64 {
     schedule(policy, params, jobs)["avg"]["turnaround"].as_f64().expect("a mean")
 }
 
-/// The stretches of time in which the worker is busy.
+/// Returns the intervals in which the worker is busy.
 fn busy_periods(answer: &Value) -> Vec<(f64, f64)> {
     let mut periods: Vec<(f64, f64)> = Vec::new();
     for entry in answer["trace"].as_array().expect("a trace") {
@@ -60,7 +60,7 @@ fn busy_periods(answer: &Value) -> Vec<(f64, f64)> {
     periods
 }
 
-/// A multilevel feedback queue with slices of these lengths, one on each level but the last.
+/// Returns the parameters of a multilevel feedback queue with these `quanta` and an allotment of one slice per level.
 fn mlfq(quanta: &[u32], boost: u32) -> Value {
     json!({
         "levels": quanta.len(), "quantum_per_level_high_to_low": quanta, "boost_period": boost,
@@ -89,7 +89,7 @@ fn policies() -> [(&'static str, Value); 16] {
     ]
 }
 
-/// The first three of each entry: a multilevel trace tells levels too.
+/// Drops the level from each entry of a multilevel trace, and merges adjacent entries of the same job.
 fn without_levels(trace: &Value) -> Value {
     let mut rows: Vec<Value> = Vec::new();
     for entry in trace.as_array().expect("a trace") {
@@ -107,9 +107,9 @@ proptest! {
     /// Schrage (1968).
     #[test]
     fn srtf_has_the_least_mean_turnaround_of_all(jobs in jobs()) {
-        let least = mean_turnaround("srtf", &json!({}), &jobs);
+        let optimum = mean_turnaround("srtf", &json!({}), &jobs);
         for (policy, params) in policies() {
-            prop_assert!(least <= mean_turnaround(policy, &params, &jobs) + 1e-6, "{policy} {params}");
+            prop_assert!(optimum <= mean_turnaround(policy, &params, &jobs) + 1e-6, "{policy} {params}");
         }
     }
 
@@ -117,16 +117,16 @@ proptest! {
     #[test]
     fn sjf_has_the_least_mean_turnaround_when_all_arrive_together(jobs in jobs()) {
         let jobs = with(&jobs, "arrival", 0);
-        let least = mean_turnaround("sjf", &json!({}), &jobs);
+        let optimum = mean_turnaround("sjf", &json!({}), &jobs);
         for (policy, params) in policies() {
-            prop_assert!(least <= mean_turnaround(policy, &params, &jobs) + 1e-6, "{policy} {params}");
+            prop_assert!(optimum <= mean_turnaround(policy, &params, &jobs) + 1e-6, "{policy} {params}");
         }
     }
 
     #[test]
-    fn round_robin_with_a_long_quantum_is_fcfs(jobs in jobs(), more in 0..5_u32) {
+    fn round_robin_with_a_long_quantum_is_fcfs(jobs in jobs(), extra in 0..5_u32) {
         let fcfs = schedule("fcfs", &json!({}), &jobs);
-        prop_assert_eq!(schedule("rr", &json!({"quantum": 9 + more}), &jobs), fcfs);
+        prop_assert_eq!(schedule("rr", &json!({"quantum": 9 + extra}), &jobs), fcfs);
     }
 
     #[test]
@@ -139,21 +139,20 @@ proptest! {
     }
 
     #[test]
-    fn long_slices_are_fcfs_on_every_level(jobs in jobs(), more in 0..5_u32) {
+    fn long_slices_are_fcfs_on_every_level(jobs in jobs(), extra in 0..5_u32) {
         let fcfs = schedule("fcfs", &json!({}), &jobs)["trace"].take();
-        prop_assert_eq!(without_levels(&schedule("mlfq", &mlfq(&[9 + more, 3], 0), &jobs)["trace"]), fcfs.clone());
-        prop_assert_eq!(schedule("feedback", &json!({"quantum": 9 + more}), &jobs)["trace"].take(), fcfs);
+        prop_assert_eq!(without_levels(&schedule("mlfq", &mlfq(&[9 + extra, 3], 0), &jobs)["trace"]), fcfs.clone());
+        prop_assert_eq!(schedule("feedback", &json!({"quantum": 9 + extra}), &jobs)["trace"].take(), fcfs);
     }
 
-    /// A boost at every instant leaves one level.
+    /// Boosting at every tick keeps all jobs on one level.
     #[test]
     fn boosting_all_the_time_is_round_robin(jobs in jobs()) {
         let rr = schedule("rr", &json!({"quantum": 1, "arrival_first": false}), &jobs)["trace"].take();
         prop_assert_eq!(without_levels(&schedule("mlfq", &mlfq(&[1, 1, 1], 1), &jobs)["trace"]), rr);
     }
 
-    /// Waldspurger (1995), chapter 3: between two clients that always want to run, neither is ever more than one quantum
-    /// away from what is his of the time that both have had.
+    /// Waldspurger (1995), chapter 3: for any two always-runnable clients, each stays within one quantum of its proportional share of their combined time.
     #[test]
     fn strides_keep_any_two_within_a_quantum_of_their_shares(tickets in proptest::collection::vec(1..40_u32, 2..7)) {
         let job = |(id, tickets): (usize, &u32)| json!({"id": id, "arrival": 0, "length": 300, "tickets": tickets});
@@ -175,13 +174,13 @@ proptest! {
         }
     }
 
-    /// Operating Systems: Three Easy Pieces, chapter 9: in the latency every job has run for its weight, to the granularity.
+    /// Operating Systems: Three Easy Pieces, chapter 9: in each latency period, every job runs in proportion to its weight, up to the granularity.
     #[test]
     fn cfs_gives_each_its_weight_of_every_latency(weights in proptest::collection::vec(1..40_u32, 2..7)) {
         let job = |(id, weight): (usize, &u32)| json!({"id": id, "arrival": 0, "length": 1_000, "weight": weight});
         let jobs: Value = weights.iter().enumerate().map(job).collect();
         let answer = schedule("cfs", &json!({"sched_latency": 48, "min_granularity": 0.01}), &jobs);
-        let all = f64::from(weights.iter().sum::<u32>());
+        let total_weight = f64::from(weights.iter().sum::<u32>());
         let mut ran = vec![0.0; weights.len()];
         for entry in answer["trace"].as_array().expect("a trace") {
             let (start, end) = (entry[0].as_f64().expect("a time"), entry[1].as_f64().expect("a time"));
@@ -190,42 +189,41 @@ proptest! {
             }
             ran[entry[2].as_u64().expect("an id") as usize] += end - start;
             for (ran, weight) in ran.iter().zip(&weights) {
-                let slice = 48.0 * f64::from(*weight) / all;
-                let due = end * f64::from(*weight) / all;
-                prop_assert!((ran - due).abs() <= slice + 0.1, "{ran} is not {due} after {end}: {weights:?}");
+                let slice = 48.0 * f64::from(*weight) / total_weight;
+                let fair_share = end * f64::from(*weight) / total_weight;
+                prop_assert!((ran - fair_share).abs() <= slice + 0.1, "{ran} is not {fair_share} after {end}: {weights:?}");
             }
         }
     }
 
-    /// A waiting job rises, so it runs: no later than the difference in priority and one job before it takes.
+    /// Aging raises a waiting job's priority, so its wait is bounded by the time to close the priority gap and finish the work ahead of it.
     #[test]
     fn aging_lets_every_job_run(length in 1..10_u32, gap in 1..6_i32, interval in 1..8_u32, preemptive: bool) {
         let stream = (0..200).map(|id| json!({"id": id, "arrival": id * length, "length": length, "priority": 0}));
-        let poor = json!({"id": 200, "arrival": 0, "length": 2, "priority": gap});
-        let jobs: Value = stream.chain([poor]).collect();
-        let begun = |params: Value| schedule("priority", &params, &jobs)["per_job"][200]["response"].as_f64();
+        let low_priority = json!({"id": 200, "arrival": 0, "length": 2, "priority": gap});
+        let jobs: Value = stream.chain([low_priority]).collect();
+        let response_time = |params: Value| schedule("priority", &params, &jobs)["per_job"][200]["response"].as_f64();
         let starved = f64::from(200 * length);
-        prop_assert_eq!(begun(json!({"preemptive": preemptive})), Some(starved));
+        prop_assert_eq!(response_time(json!({"preemptive": preemptive})), Some(starved));
         let latest = f64::from(interval * (gap as u32 + 1) + 2 * length);
-        let aged = begun(json!({"preemptive": preemptive, "aging_interval": interval}));
+        let aged = response_time(json!({"preemptive": preemptive, "aging_interval": interval}));
         prop_assert!(aged <= Some(latest.min(starved)), "{aged:?} {latest}");
     }
 
-    /// All jobs present are served alike: of two that arrive together the shorter ends first, and none later than
-    /// when all that was there before and came until then is done.
+    /// Processor sharing serves all present jobs equally. Of two jobs that arrive together, the shorter finishes first, and the makespan equals that of FCFS.
     #[test]
     fn shared_processors_end_the_shorter_first(jobs in jobs()) {
         let answer = schedule("processor_sharing", &json!({}), &jobs);
-        let told = |place: usize| answer["per_job"][place]["finish"].as_f64().expect("a time");
-        let given = |place: usize, key: &str| jobs[place][key].as_u64().expect("whole");
+        let finish = |index: usize| answer["per_job"][index]["finish"].as_f64().expect("a time");
+        let job_field = |index: usize, key: &str| jobs[index][key].as_u64().expect("whole");
         let count = jobs.as_array().expect("a list").len();
         for (a, b) in (0..count).flat_map(|a| (0..count).map(move |b| (a, b))) {
-            if given(a, "arrival") == given(b, "arrival") && given(a, "length") <= given(b, "length") {
-                prop_assert!(told(a) <= told(b), "{a} {b}");
+            if job_field(a, "arrival") == job_field(b, "arrival") && job_field(a, "length") <= job_field(b, "length") {
+                prop_assert!(finish(a) <= finish(b), "{a} {b}");
             }
         }
-        let sum = |answer: &Value| answer["makespan"].as_f64().expect("a time");
-        prop_assert_eq!(sum(&answer), sum(&schedule("fcfs", &json!({}), &jobs)));
+        let makespan = |answer: &Value| answer["makespan"].as_f64().expect("a time");
+        prop_assert_eq!(makespan(&answer), makespan(&schedule("fcfs", &json!({}), &jobs)));
     }
 
     #[test]
@@ -236,8 +234,8 @@ proptest! {
         prop_assert_eq!(&schedule("priority_preemptive", &json!({}), &jobs), &fcfs);
         let aging = json!({"aging_interval": 2});
         prop_assert_eq!(&schedule("priority", &aging, &jobs), &fcfs);
-        let turns = schedule("rr", &json!({"quantum": 2}), &jobs);
-        prop_assert_eq!(schedule("priority_rr", &json!({"quantum": 2}), &jobs), turns);
+        let round_robin = schedule("rr", &json!({"quantum": 2}), &jobs);
+        prop_assert_eq!(schedule("priority_rr", &json!({"quantum": 2}), &jobs), round_robin);
     }
 
     #[test]
@@ -255,21 +253,21 @@ proptest! {
         }
     }
 
-    /// And Graham (1969): the longest first are within 4/3 − 1/(3m) of the optimum, any list within 2 − 1/m.
+    /// Graham (1969): longest-first scheduling is within a factor 4/3 − 1/(3m) of the optimum, and any list schedule within 2 − 1/m.
     #[test]
     fn lists_are_within_grahams_bounds(lengths in proptest::collection::vec(1..30_u32, 1..12), machines in 1..5_u32) {
         let case = json!({"machines": machines, "lengths": lengths});
         let answers = solve(&json!({"kind": "cpu_sched/parallel_makespan", "cases": [case]}).to_string());
         let answers: Value = serde_json::from_str(&answers.text).expect("answers are JSON");
-        let figure = |key: &str| answers[0][key].as_f64().expect("a makespan");
-        let (m, optimal) = (f64::from(machines), figure("optimal"));
-        prop_assert!(figure("lpt_makespan") <= (4.0 / 3.0 - 1.0 / (3.0 * m)) * optimal + 1e-9);
-        prop_assert!(figure("list_scheduling_in_given_order") <= (2.0 - 1.0 / m) * optimal + 1e-9);
-        prop_assert!(optimal <= figure("lpt_makespan"));
+        let makespan = |key: &str| answers[0][key].as_f64().expect("a makespan");
+        let (m, optimal) = (f64::from(machines), makespan("optimal"));
+        prop_assert!(makespan("lpt_makespan") <= (4.0 / 3.0 - 1.0 / (3.0 * m)) * optimal + 1e-9);
+        prop_assert!(makespan("list_scheduling_in_given_order") <= (2.0 - 1.0 / m) * optimal + 1e-9);
+        prop_assert!(optimal <= makespan("lpt_makespan"));
     }
 }
 
-/// OSTEP, chapter 9: nice −5 beside nice 0 at a latency of 48 ms.
+/// OSTEP, chapter 9: nice −5 competes with nice 0 at a latency of 48 ms.
 #[test]
 fn weights_of_3121_and_1024_are_slices_of_36_and_12_ms() {
     let jobs = json!([
@@ -288,7 +286,7 @@ fn weights_of_3121_and_1024_are_slices_of_36_and_12_ms() {
 /// Waldspurger and Weihl (1994), section 2: the share of a client with p of the tickets is p, with the spread of a
 /// binomial distribution.
 #[test]
-fn a_lottery_comes_to_its_shares() {
+fn lottery_shares_converge_to_ticket_shares() {
     let text = "
 version: 1
 seed: SEED
@@ -306,7 +304,7 @@ workload:
     weight: 15
     tasks: [{work: 1000s}]
 ";
-    let mut firsts = Vec::new();
+    let mut win_counts = Vec::new();
     for seed in 0..5 {
         let scenario = Scenario::parse(&text.replace("SEED", &seed.to_string())).unwrap();
         let mut world = World::new(&scenario).unwrap();
@@ -320,16 +318,16 @@ workload:
             let share = tickets / 20.0_f64;
             let spread = (quanta * share * (1.0 - share)).sqrt();
             assert!((won - quanta * share).abs() < 4.0 * spread, "seed {seed}: {won} quanta for {tickets} tickets");
-            firsts.push(won);
+            win_counts.push(won);
         }
     }
-    firsts.dedup();
-    assert!(firsts.len() > 10, "seeds draw alike: {firsts:?}");
+    win_counts.dedup();
+    assert!(win_counts.len() > 10, "seeds draw alike: {win_counts:?}");
 }
 
 /// Kleinrock (1976), section 4.4: the mean time in a shared M/G/1 is E[S]/(1 − rho), whatever the distribution of S.
 #[test]
-fn shared_processors_do_not_mind_how_lengths_are_distributed() {
+fn processor_sharing_is_insensitive_to_the_service_distribution() {
     let services = [
         json!({"kind": "deterministic", "mean": 1.0}),
         json!({"kind": "exponential", "mean": 1.0}),
