@@ -1,7 +1,6 @@
-//! Words in English and Chinese: the language, a text in both, and templates with placeholders.
+//! English and Chinese text: the `Language` type, bilingual strings, and templates with placeholders.
 //!
-//! It must not know any other crate of the project.
-//! Programs use it through the crates that re-export it; on its own it promises no compatibility.
+//! This crate must not depend on any other crate of the project. Use it through the crates that re-export it. Its own API has no compatibility guarantee.
 
 use serde::{Deserialize, Serialize};
 use std::fmt::Display;
@@ -18,29 +17,29 @@ pub enum Language {
     Zh,
 }
 
-/// The same thing said in both languages.
+/// A message in both English and Chinese.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Text {
-    /// In English.
+    /// The English text.
     pub en: String,
-    /// In Chinese.
+    /// The Chinese text.
     pub zh: String,
 }
 
 impl Text {
-    /// A name, or a user's words: they are not translated.
-    pub fn untranslated(words: impl Into<String>) -> Self {
-        let en = words.into();
+    /// Creates a text that is identical in both languages, such as a name or user input.
+    pub fn untranslated(text: impl Into<String>) -> Self {
+        let en = text.into();
         Self { zh: en.clone(), en }
     }
 
-    /// The words of one language.
-    pub fn of(&self, language: Language) -> &str {
+    /// Returns the text in `language`.
+    /*>>get*/ pub fn of(&self, language: Language) -> &str {
         language.pick(&self.en, &self.zh)
     }
 }
 
-/// One language's words from two format strings, where the language is known.
+/// Formats the English or the Chinese format string, depending on the language.
 #[macro_export]
 macro_rules! translate {
     ($language:expr, $en:literal, $zh:literal $(,)?) => {
@@ -51,60 +50,60 @@ macro_rules! translate {
     };
 }
 
-/// A key in a catalogue of strings. Placeholders are `{0}`, `{1}`, so that each language puts them where its grammar wants.
+/// A key in a catalogue of strings. Placeholders are numbered (`{0}`, `{1}`), so that each language can order them differently.
 pub trait Template: Copy {
-    /// Its string in one language.
+    /// Returns the template string in `language`.
     fn words(self, language: Language) -> &'static str;
 }
 
 impl Language {
-    /// The one of the two that is in this language.
+    /// Returns `english` or `chinese`, whichever matches this language.
     pub fn pick<T>(self, english: T, chinese: T) -> T {
         if self == Self::Zh { chinese } else { english }
     }
 
-    /// How the `lang` attribute spells it.
+    /// Returns the language tag for HTML's `lang` attribute.
     pub fn tag(self) -> &'static str {
         self.pick("en", "zh-CN")
     }
 
-    /// Its code in ISO 639-1, as folders and flags spell it.
+    /// Returns the ISO 639-1 code, as used in folder names and command-line flags.
     pub fn code(self) -> &'static str {
         self.pick("en", "zh")
     }
 
-    /// The language of a tag such as `zh-Hans-CN`; English for all that the site does not speak.
-    pub fn of_tag(tag: &str) -> Self {
+    /// Returns the language for a tag such as `zh-Hans-CN`. Unsupported languages fall back to English.
+    /*>>from_tag*/ pub fn of_tag(tag: &str) -> Self {
         if tag.starts_with("zh") { Self::Zh } else { Self::En }
     }
 
-    /// The other one.
+    /// Returns the other supported language.
     #[must_use]
     pub fn other(self) -> Self {
         if self == Self::En { Self::Zh } else { Self::En }
     }
 
-    /// The words of `text`.
+    /// Returns the string for `text` in this language.
     pub fn translate(self, text: impl Template) -> &'static str {
         text.words(self)
     }
 
-    /// The released name of [`Self::translate`].
+    /// Calls [`Self::translate`]. This older name remains for compatibility.
     pub fn say(self, text: impl Template) -> &'static str {
         self.translate(text)
     }
 
-    /// The words of `text` with `values` where its placeholders stand.
+    /// Translates `text` and replaces its placeholders with `values`.
     pub fn fill(self, text: impl Template, values: &[&str]) -> String {
         fill_template(self.translate(text), values)
     }
 
-    /// `one` for a count of 1, else `many`, with the count as `{0}`. Chinese has one form and writes both alike.
-    pub fn count<T: Template>(self, count: u64, one: T, many: T) -> String {
-        self.fill(if count == 1 { one } else { many }, &[&count.to_string()])
+    /// Fills `singular` if `count` is 1 and `plural` otherwise, with the count as `{0}`. Chinese uses the same wording for both.
+    pub fn count<T: Template>(self, count: u64, singular: T, plural: T) -> String {
+        self.fill(if count == 1 { singular } else { plural }, &[&count.to_string()])
     }
 
-    /// Names as people list them.
+    /// Joins `names` as in prose, such as "a, b and c".
     pub fn list(self, names: &[String]) -> String {
         let (comma, and) = if self == Self::En { (", ", " and ") } else { ("、", " 和 ") };
         match names {
@@ -113,7 +112,7 @@ impl Language {
         }
     }
 
-    /// Sentences as a paragraph. Chinese has no space between them.
+    /// Joins the non-empty `sentences` into a paragraph. Chinese has no space between them.
     #[doc(hidden)]
     pub fn paragraph(self, sentences: impl IntoIterator<Item = String>) -> String {
         let sentences: Vec<_> = sentences.into_iter().filter(|sentence| !sentence.is_empty()).collect();
@@ -121,12 +120,12 @@ impl Language {
     }
 }
 
-/// A template with values: `{0}` is the first value, and `{0|node|nodes}` the word that goes with it as a count.
+/// Replaces the placeholders in `template`. `{0}` is the first value, and `{0|node|nodes}` is the singular if that value is `1` and the plural otherwise.
 pub fn fill_template(template: &str, values: &[&str]) -> String {
     let mut out = String::new();
     let mut rest = template;
-    while let Some((before, (hole, after))) = rest.split_once('{').and_then(|(a, b)| Some((a, b.split_once('}')?))) {
-        let mut parts = hole.split('|');
+    while let Some((before, (placeholder, after))) = rest.split_once('{').and_then(|(a, b)| Some((a, b.split_once('}')?))) {
+        let mut parts = placeholder.split('|');
         let value =
             parts.next().and_then(|index| values.get(index.parse::<usize>().ok()?)).copied().unwrap_or_default();
         out += before;
@@ -136,24 +135,24 @@ pub fn fill_template(template: &str, values: &[&str]) -> String {
     out + rest
 }
 
-/// Chinese has a space beside a Latin name or a number, and none where what is filled in is Chinese too.
+/// Removes spaces between two Chinese characters. Templates have spaces around placeholders, which are only correct next to a Latin name or a number.
 pub fn remove_cjk_spaces(text: &str) -> String {
-    let mut closed = String::with_capacity(text.len());
-    for (place, word) in text.split(' ').enumerate() {
-        if place > 0 && !(closed.ends_with(is_wide) && word.starts_with(is_wide)) {
-            closed.push(' ');
+    let mut result = String::with_capacity(text.len());
+    for (index, word) in text.split(' ').enumerate() {
+        if index > 0 && !(result.ends_with(is_wide) && word.starts_with(is_wide)) {
+            result.push(' ');
         }
-        closed += word;
+        result += word;
     }
-    closed
+    result
 }
 
-/// True for the characters of Chinese, which are as wide as they are high.
-pub fn is_wide(letter: char) -> bool {
-    letter >= '\u{2e80}'
+/// Returns whether `ch` counts as full-width, like Chinese characters (U+2E80 and above).
+pub fn is_wide(ch: char) -> bool {
+    ch >= '\u{2e80}'
 }
 
-/// An English number with its noun, which has a regular plural.
+/// Formats `number` followed by an English `noun`, using the regular plural if needed.
 pub fn count<N: Display + PartialEq + From<u8>>(number: N, noun: &str) -> String {
     match noun.strip_suffix('y').filter(|stem| !stem.ends_with(['a', 'e', 'o', 'u'])) {
         _ if number == N::from(1) => format!("1 {noun}"),
@@ -162,13 +161,13 @@ pub fn count<N: Display + PartialEq + From<u8>>(number: N, noun: &str) -> String
     }
 }
 
-/// The text with its first letter in upper case.
+/// Returns `text` with its first letter in upper case.
 pub fn capitalised(text: &str) -> String {
-    let mut letters = text.chars();
-    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
+    let mut chars = text.chars();
+    chars.next().into_iter().flat_map(char::to_uppercase).chain(chars).collect()
 }
 
-/// At most `max` characters, of which the last is an ellipsis where some are missing.
+/// Truncates `text` to `max` characters, the last of which is an ellipsis if anything was cut.
 pub fn shortened(text: &str, max: usize) -> String {
     match text.chars().nth(max) {
         Some(_) => text.chars().take(max.saturating_sub(1)).chain(['…']).collect(),
@@ -176,7 +175,7 @@ pub fn shortened(text: &str, max: usize) -> String {
     }
 }
 
-/// A [`Text`] from two format strings, which name their arguments: `text!("{node} crashes", "{node} 崩溃")`.
+/// Creates a [`Text`] from two format strings with inline arguments: `text!("{node} crashes", "{node} 崩溃")`.
 #[macro_export]
 macro_rules! text {
     ($en:literal, $zh:literal $(,)?) => {
