@@ -1,7 +1,7 @@
 //! A pool of browsers: starting one costs more than most tests do. A test borrows one and gets a new tab in it, with nothing
 //! stored for its site and no permissions. The pool grows to as many as are in use at once.
 //!
-//! A context of its own would be an incognito one, in which no site can be installed and storage has other limits.
+//! Tests do not use separate browser contexts, because those are incognito: sites cannot be installed, and storage limits differ.
 
 use std::{
     sync::{LazyLock, Mutex, Once},
@@ -15,28 +15,28 @@ use serde_json::json;
 use tokio::runtime::{Builder, Runtime};
 use xtask::browser::{Browser, Driver};
 
-/// How long the driver waits for a page to load or a script to end.
-const PATIENCE: Duration = Duration::from_secs(60);
+/// The driver's timeout for page loads and scripts.
+/*>>TIMEOUT*/ const PATIENCE: Duration = Duration::from_secs(60);
 
-/// Chromium starts processes for what a page or a person might need next.
-const LEAN: &str = "--disable-features=SpareRendererForSitePerProcess,WebUIOmniboxPopup,WebUIOmniboxAimPopup";
+/// A flag that stops Chromium from starting spare processes in advance.
+/*>>NO_SPARE_PROCESSES*/ const LEAN: &str = "--disable-features=SpareRendererForSitePerProcess,WebUIOmniboxPopup,WebUIOmniboxAimPopup";
 
-/// Invariant: each has one tab, which is blank and was never used.
+/// The idle browsers. Invariant: each has one tab, which is blank and unused.
 static IDLE: Mutex<Vec<Borrowed>> = Mutex::new(Vec::new());
 
-/// Carries the connections to the drivers, which outlive the runtime of any one test.
+/// The runtime for the connections to the drivers, which outlive the runtime of any one test.
 static CONNECTIONS: LazyLock<Runtime> =
     LazyLock::new(|| Builder::new_multi_thread().worker_threads(1).enable_all().build().expect("a thread starts"));
 
-/// A browser with its driver. One that is dropped ends, so what a failed test has left meets no other test.
-pub struct Borrowed {
-    /// Its WebDriver session.
+/// A browser with its driver. Dropping it quits the browser, so a failed test cannot affect others.
+/*>>PooledBrowser*/ pub struct Borrowed {
+    /// The WebDriver session.
     pub client: Client,
     _driver: Driver,
 }
 
 impl Borrowed {
-    /// An idle browser, or a new one.
+    /// Takes an idle browser from the pool, or starts a new one.
     pub async fn take() -> Result<Self> {
         let idle = IDLE.lock().expect("no holder panics").pop();
         match idle {
@@ -49,12 +49,12 @@ impl Borrowed {
         close_at_exit();
         let browser = Browser::find().context("there is no browser: `cargo xtask test` gets one or says how")?;
         let driver = browser.start_driver()?;
-        let mut wanted = browser.capabilities();
-        wanted["goog:chromeOptions"]["args"].as_array_mut().context("there are flags")?.push(LEAN.into());
-        wanted.insert("goog:loggingPrefs".to_owned(), json!({ "browser": "ALL" }));
+        let mut capabilities = browser.capabilities();
+        capabilities["goog:chromeOptions"]["args"].as_array_mut().context("there are flags")?.push(LEAN.into());
+        capabilities.insert("goog:loggingPrefs".to_owned(), json!({ "browser": "ALL" }));
         let limit = PATIENCE.as_millis() as u64;
-        wanted.insert("timeouts".to_owned(), json!({ "pageLoad": limit, "script": limit }));
-        let client = ClientBuilder::new(HttpConnector::new()).capabilities(wanted).connect(&driver.address()).await?;
+        capabilities.insert("timeouts".to_owned(), json!({ "pageLoad": limit, "script": limit }));
+        let client = ClientBuilder::new(HttpConnector::new()).capabilities(capabilities).connect(&driver.address()).await?;
         Ok(Self { client, _driver: driver })
     }
 
@@ -72,7 +72,7 @@ impl Borrowed {
     }
 }
 
-/// Statics are not dropped, and the test harness has no hook after the last test; the C runtime has one on every system.
+/// Registers an `atexit` hook that quits the idle browsers. Statics are not dropped, and the test harness has no hook after the last test.
 #[expect(unsafe_code, reason = "declares a function of the C standard library")]
 fn close_at_exit() {
     unsafe extern "C" {

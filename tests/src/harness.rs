@@ -1,6 +1,6 @@
-//! The site on a server of its own, and a browser before it.
+//! The harness of the end-to-end tests: it serves the site and drives a browser.
 //!
-//! Knows nothing of what the page shows: that is in [`crate::page`].
+//! Helpers that depend on the page's content are in [`crate::page`].
 
 use std::{
     cell::RefCell,
@@ -19,31 +19,30 @@ use xtask::{files::files, scope::is_all, server::Server, site};
 
 use crate::browsers::Borrowed;
 
-/// Set by a bench, whose pages draw every frame.
+/// Whether a benchmark is running. Pages then draw every frame instead of being throttled.
 pub static IS_BENCH: AtomicBool = AtomicBool::new(false);
 
-/// How long the page may take to show something.
-const PATIENCE: Duration = Duration::from_secs(60);
-/// How long to wait before looking again.
-const PAUSE: Duration = Duration::from_millis(40);
+/// The timeout for waiting on the page.
+/*>>TIMEOUT*/ const PATIENCE: Duration = Duration::from_secs(60);
+/// The interval between checks of a condition.
+/*>>POLL_INTERVAL*/ const PAUSE: Duration = Duration::from_millis(40);
 
-/// A browser before the served site.
+/// A browser connected to the served site.
 pub struct Page {
-    /// The browser.
+    /// The browser's WebDriver client.
     pub client: Client,
-    /// Where the site is, with a slash at its end.
+    /// The site's base URL, with a trailing slash.
     pub address: String,
     /// The browsers that go back to the pool when the test has passed: this one, and those of [`Page::another`].
     borrowed: RefCell<Vec<Borrowed>>,
 }
 
-/// Serves the site, borrows a browser, and lets the test look. The browser must have nothing to complain about in the end.
-/// What it showed when a test failed is left in `target/e2e/<name>.png`.
+/// Serves the site and runs `test` in a pooled browser. Errors or warnings in the browser's console fail the test. On failure, a screenshot is saved as `target/e2e/<name>.png`.
 pub async fn visit(name: &str, test: impl AsyncFnOnce(&Page) -> Result<()>) -> Result<()> {
     visit_under(name, "", test).await
 }
 
-/// The same with the site under a path, such as `switchyard/`.
+/// Runs `test` like [`visit`], with the site served under the path `base`, such as `switchyard/`.
 pub async fn visit_under(name: &str, base: &str, test: impl AsyncFnOnce(&Page) -> Result<()>) -> Result<()> {
     let dist = site::dist(&root()?);
     ensure!(dist.join("index.html").is_file(), "there is no site to test: `cargo xtask build` makes it");
@@ -52,37 +51,37 @@ pub async fn visit_under(name: &str, base: &str, test: impl AsyncFnOnce(&Page) -
     visit_at(name, format!("{}{base}", server.address()), test).await
 }
 
-/// The same with the site wherever it is.
+/// Runs `test` like [`visit`], against a site that is already served at `address`.
 pub async fn visit_at(name: &str, address: String, test: impl AsyncFnOnce(&Page) -> Result<()>) -> Result<()> {
     let page = Page::fresh(address).await?;
     let outcome = match test(&page).await {
-        Ok(()) => page.complaints().await.and_then(|said| {
-            ensure!(said.is_empty(), "the browser complained:\n{}", said.join("\n"));
+        Ok(()) => page.complaints().await.and_then(|problems| {
+            ensure!(problems.is_empty(), "the browser complained:\n{}", problems.join("\n"));
             Ok(())
         }),
         Err(error) => Err(error),
     };
-    let picture = scratch()?.join(format!("{name}.png"));
+    let screenshot_path = scratch()?.join(format!("{name}.png"));
     if outcome.is_err()
         && let Ok(bytes) = page.client.screenshot().await
     {
-        fs::write(picture, bytes)?;
+        fs::write(screenshot_path, bytes)?;
     }
     outcome?;
     for browser in page.borrowed.take() {
-        // One that cannot be tidied, as after the crash of a tab, ends instead.
+        // A browser that cannot be reset, for example after a tab has crashed, is dropped instead.
         let _ = browser.give_back().await;
     }
     Ok(())
 }
 
 impl Page {
-    /// A browser of any kind, as it is.
+    /// Wraps an existing WebDriver client of any browser, without resetting it.
     pub fn new(client: Client, address: String) -> Self {
         Self { client, address, borrowed: RefCell::default() }
     }
 
-    /// A browser of the pool that has never been at this address: an earlier test's server may have had the same port.
+    /// Takes a browser from the pool and clears its data for `address`, because an earlier test's server may have used the same port.
     async fn fresh(address: String) -> Result<Self> {
         let browser = Borrowed::take().await?;
         let origin = url::Url::parse(&address)?.origin().ascii_serialization();
@@ -97,107 +96,106 @@ impl Page {
         if !is_all() && !IS_BENCH.load(Relaxed) {
             page.before_pages(include_str!("harness/throttle.js")).await?;
         }
-        // Most tests look closer at the whole cluster, and count on times: they meet the page as a returning visitor.
+        // Most tests need the detailed view of the whole cluster and rely on timing, so they start with a returning visitor's settings.
         page.before_pages("for (const [key, is] of [['closer', 'yes'], ['cluster', 'yes'], ['eased', 'no']]) localStorage[`switchyard.${key}`] ??= is")
             .await?;
         Ok(page)
     }
 
-    /// Lets the page be met for the first time.
-    pub async fn as_a_newcomer(&self) -> Result<()> {
+    /// Clears the preset view settings, so that pages open as on a first visit.
+    /*>>simulate_first_visit*/ pub async fn as_a_newcomer(&self) -> Result<()> {
         self.before_pages(
             "for (const key of ['closer', 'cluster', 'eased']) localStorage.removeItem(`switchyard.${key}`)",
         )
         .await
     }
 
-    /// The same, but every scenario begins with the whole cluster and its boards.
-    pub async fn as_a_newcomer_to_the_cluster(&self) -> Result<()> {
+    /// Simulates a first visit, except that every scenario opens with the view of the whole cluster and its boards.
+    /*>>simulate_first_visit_with_cluster_view*/ pub async fn as_a_newcomer_to_the_cluster(&self) -> Result<()> {
         self.as_a_newcomer().await?;
         self.before_pages("localStorage['switchyard.cluster'] = 'yes'").await
     }
 
-    /// Runs a script before those of each page that is opened from here on; where nothing is stored, it does nothing.
-    pub async fn before_pages(&self, script: &str) -> Result<()> {
+    /// Runs `script` before the scripts of every page opened from now on. Exceptions, such as from unavailable storage, are ignored.
+    /*>>add_init_script*/ pub async fn before_pages(&self, script: &str) -> Result<()> {
         let source = format!("try {{ {script} }} catch {{}}");
         self.chromium("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source })).await.map(drop)
     }
 
-    /// Another browser before the same site, with storage of its own.
+    /// Opens another browser on the same site, with separate storage.
     pub async fn another(&self) -> Result<Self> {
         let other = Self::fresh(self.address.clone()).await?;
         self.borrowed.borrow_mut().append(&mut other.borrowed.borrow_mut());
         Ok(other)
     }
 
-    /// In pages that are opened from here on, each animation frame stands for `step_ms`, and only the time passes that
-    /// [`Page::grant`] allows.
+    /// Installs a virtual clock in pages opened from now on. Each animation frame advances it by `step_ms`, up to the time that [`Page::grant_time`] allows.
     pub async fn virtual_clock(&self, step_ms: u32) -> Result<()> {
         self.before_pages(&format!("const STEP = {step_ms};\n{}", include_str!("harness/clock.js"))).await
     }
 
-    /// Lets so much more time pass on the [`Page::virtual_clock`].
-    pub async fn grant(&self, ms: u32) -> Result<()> {
+    /// Allows the [`Page::virtual_clock`] to advance by another `ms` milliseconds.
+    /*>>grant_time*/ pub async fn grant(&self, ms: u32) -> Result<()> {
         self.ask("granted = Math.max(granted, 0) + arguments[0]", vec![json!(ms)]).await
     }
 
-    /// Grants so much time, and waits until it has passed.
-    pub async fn pass(&self, ms: u32) -> Result<()> {
+    /// Grants `ms` milliseconds of virtual time and waits until they have passed.
+    /*>>advance_time*/ pub async fn pass(&self, ms: u32) -> Result<()> {
         self.grant(ms).await?;
         let is_over = async || Ok(self.ask::<bool>("return granted <= 0", Vec::new()).await?.then_some(()));
         self.until("the time that was granted to pass", is_over).await
     }
 
-    /// What the script returns.
-    pub async fn ask<T: serde::de::DeserializeOwned>(&self, script: &str, arguments: Vec<Value>) -> Result<T> {
+    /// Runs `script` in the page and deserialises its return value.
+    /*>>evaluate*/ pub async fn ask<T: serde::de::DeserializeOwned>(&self, script: &str, arguments: Vec<Value>) -> Result<T> {
         let answer = self.client.execute(script, arguments).await?;
         serde_json::from_value(answer.clone()).with_context(|| format!("the page answered {answer}"))
     }
 
-    /// Looks again and again, until there is something.
-    pub async fn until<T>(&self, what: &str, mut look: impl AsyncFnMut() -> Result<Option<T>>) -> Result<T> {
+    /// Calls `poll` until it returns `Some`. `description` names the condition in errors.
+    /*>>wait_for*/ pub async fn until<T>(&self, description: &str, mut poll: impl AsyncFnMut() -> Result<Option<T>>) -> Result<T> {
         let deadline = Instant::now() + PATIENCE;
         loop {
-            if let Some(found) = look().await.with_context(|| format!("while waiting for {what}"))? {
+            if let Some(found) = poll().await.with_context(|| format!("while waiting for {description}"))? {
                 return Ok(found);
             }
             if Instant::now() > deadline {
-                bail!("waited {} s for {what}", PATIENCE.as_secs());
+                bail!("waited {} s for {description}", PATIENCE.as_secs());
             }
             sleep(PAUSE).await;
         }
     }
 
-    /// Waits until an expression is true in the page. It may call `one(css)` for the first such element.
-    pub async fn holds(&self, what: &str, condition: &str) -> Result<()> {
+    /// Waits until the JavaScript expression `condition` is true. The expression may use `one(css)` for `document.querySelector`.
+    /*>>wait_for_js*/ pub async fn holds(&self, description: &str, condition: &str) -> Result<()> {
         let script = format!("const one = (css) => document.querySelector(css); return !!({condition})");
-        self.until(what, async || Ok(self.ask::<bool>(&script, Vec::new()).await?.then_some(()))).await
+        self.until(description, async || Ok(self.ask::<bool>(&script, Vec::new()).await?.then_some(()))).await
     }
 
-    /// Makes the page think that the window has this size.
-    pub async fn size(&self, width: u32, height: u32) -> Result<()> {
+    /// Emulates a viewport of this size.
+    /*>>set_viewport*/ pub async fn size(&self, width: u32, height: u32) -> Result<()> {
         let metrics = json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": false });
         self.chromium("Emulation.setDeviceMetricsOverride", metrics).await.map(drop)
     }
 
-    /// One of the commands that Chromium's own protocol adds to WebDriver.
+    /// Sends a Chrome DevTools Protocol command.
     pub async fn chromium(&self, command: &str, parameters: Value) -> Result<Value> {
         let body = json!({ "cmd": command, "params": parameters });
         Ok(self.client.issue_cmd(Own { path: "goog/cdp/execute", body }).await?)
     }
 
-    /// Errors and warnings in the browser's console since the last time, refused content among them.
-    pub async fn complaints(&self) -> Result<Vec<String>> {
+    /// Returns the console's errors and warnings since the last call, including those about blocked content.
+    /*>>console_problems*/ pub async fn complaints(&self) -> Result<Vec<String>> {
         let log = self.client.issue_cmd(Own { path: "se/log", body: json!({ "type": "browser" }) }).await?;
         let entries = log.as_array().context("a log is a list")?;
-        let bad = entries.iter().filter(|entry| entry["level"] == "SEVERE" || entry["level"] == "WARNING");
-        Ok(bad.map(|entry| entry["message"].to_string()).collect())
+        let problems = entries.iter().filter(|entry| entry["level"] == "SEVERE" || entry["level"] == "WARNING");
+        Ok(problems.map(|entry| entry["message"].to_string()).collect())
     }
 }
 
-/// A command that WebDriver itself does not have.
+/// A vendor-specific WebDriver command.
 #[derive(Debug)]
-struct Own {
+/*>>VendorCommand*/ struct Own {
     path: &'static str,
     body: Value,
 }
@@ -212,16 +210,16 @@ impl WebDriverCompatibleCommand for Own {
     }
 }
 
-/// All of them under `--all`; else `count` that are evenly spread, from the first to the last.
-pub fn few<T>(count: usize, all: impl IntoIterator<Item = T>) -> Vec<T> {
-    let all = Vec::from_iter(all);
-    let last = all.len().saturating_sub(1);
-    let is_taken = |place: usize| is_all() || (0..count).any(|nth| nth * last / (count - 1).max(1) == place);
-    all.into_iter().enumerate().filter(|(place, _)| is_taken(*place)).map(|(_, one)| one).collect()
+/// Returns `count` evenly spaced items from the first to the last, or all items if the tests run with `--all`.
+/*>>sample_evenly*/ pub fn few<T>(count: usize, items: impl IntoIterator<Item = T>) -> Vec<T> {
+    let items = Vec::from_iter(items);
+    let last = items.len().saturating_sub(1);
+    let is_taken = |index: usize| is_all() || (0..count).any(|nth| nth * last / (count - 1).max(1) == index);
+    items.into_iter().enumerate().filter(|(index, _)| is_taken(*index)).map(|(_, item)| item).collect()
 }
 
-/// Under `--all`, leaves a picture of the page in `target/shots/`, for people to look at.
-pub async fn picture(page: &Page, name: &str) -> Result<()> {
+/// Saves a screenshot in `target/shots/` for manual review, if the tests run with `--all`.
+/*>>save_screenshot*/ pub async fn picture(page: &Page, name: &str) -> Result<()> {
     if is_all() {
         let shots = root()?.join("target/shots");
         fs::create_dir_all(&shots)?;
@@ -230,12 +228,12 @@ pub async fn picture(page: &Page, name: &str) -> Result<()> {
     Ok(())
 }
 
-/// A free port, for a program that cannot choose one itself.
+/// Returns a free port, for a program that cannot choose one itself.
 pub fn free_port() -> Result<u16> {
     Ok(xtask::server::listen(0)?.local_addr()?.port())
 }
 
-/// A program that runs beside a test, and is killed when this is dropped.
+/// A child process that runs during a test and is killed on drop.
 pub struct Background(Child);
 
 impl Background {
@@ -244,12 +242,12 @@ impl Background {
         Ok(Self(command.stdin(Stdio::null()).stdout(Stdio::null()).spawn()?))
     }
 
-    /// Waits until it is ready.
-    pub async fn until(&mut self, patience: Duration, is_ready: impl Fn() -> bool) -> Result<()> {
-        let deadline = Instant::now() + patience;
+    /// Waits until `is_ready` returns true. Fails if the process exits or `timeout` passes first.
+    /*>>wait_until_ready*/ pub async fn until(&mut self, timeout: Duration, is_ready: impl Fn() -> bool) -> Result<()> {
+        let deadline = Instant::now() + timeout;
         while !is_ready() {
             ensure!(self.0.try_wait()?.is_none(), "the program ended before it was ready");
-            ensure!(Instant::now() < deadline, "waited {} s for the program", patience.as_secs());
+            ensure!(Instant::now() < deadline, "waited {} s for the program", timeout.as_secs());
             sleep(PAUSE).await;
         }
         Ok(())
@@ -258,26 +256,26 @@ impl Background {
 
 impl Drop for Background {
     fn drop(&mut self) {
-        // It may be gone already, and then there is nothing to end.
+        // The process may have exited already.
         let _ = self.0.kill();
         let _ = self.0.wait();
     }
 }
 
-/// The workspace.
+/// Returns the workspace's root directory.
 pub fn root() -> Result<PathBuf> {
     let tests = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
     Ok(tests.parent().context("the tests lie in the workspace")?.to_owned())
 }
 
-/// A folder for what tests leave and need.
+/// Creates and returns `target/e2e`, the folder for the tests' temporary files.
 pub fn scratch() -> Result<PathBuf> {
     let folder = root()?.join("target/e2e");
     fs::create_dir_all(&folder)?;
     Ok(folder)
 }
 
-/// A folder in which the site lies under `base`.
+/// Copies the site `dist` to the path `base` inside the scratch folder `name`, and returns that folder.
 pub fn copy_under(dist: &Path, name: &str, base: &str) -> Result<PathBuf> {
     let folder = scratch()?.join(name);
     let inner = folder.join(base);

@@ -1,4 +1,4 @@
-//! What tests share with the programs `soak` and `paint`: runs under random faults, and a browser to steer.
+//! Code shared by the tests and the programs `soak` and `paint`: runs under random faults, and browser automation.
 
 #![cfg(not(target_arch = "wasm32"))]
 

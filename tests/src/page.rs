@@ -1,4 +1,4 @@
-//! The page as a reader sees and handles it: what it shows, real clicks, real keys.
+//! Helpers that use the web page as a user does: they read what it displays, and send real clicks and key presses.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -19,33 +19,33 @@ use switchyard::{
 
 use crate::harness::Page;
 
-/// What the page shows of the run.
+/// A snapshot of what the page displays about the simulation.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
-pub struct Moment {
+/*>>PageSnapshot*/ pub struct Moment {
     /// The clock's text.
     pub time: String,
-    /// Whether time passes.
+    /// Whether the simulation is playing.
     pub playing: bool,
-    /// Counts of tasks by where they stand, as far as the inspector shows them.
+    /// The task counts by state that the inspector panel shows.
     pub tally: BTreeMap<String, u32>,
-    /// The cards on the stage.
+    /// The displayed worker cards.
     pub workers: Vec<Worker>,
 }
 
 /// A worker's card.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 pub struct Worker {
-    /// Such as `w1`.
+    /// The worker's name, such as `w1`.
     pub name: String,
-    /// Such as `crashed`.
+    /// The worker's health, such as `crashed`.
     pub health: String,
-    /// Names of tasks.
+    /// The names of the running tasks.
     pub running: Vec<String>,
-    /// Names of tasks.
+    /// The names of the waiting tasks.
     pub waiting: Vec<String>,
 }
 
-/// What is reached through the menu.
+/// The test ids of the controls inside the menu.
 const IN_MENU: [&str; 12] = [
     "jobs",
     "open-race",
@@ -61,7 +61,7 @@ const IN_MENU: [&str; 12] = [
     "theme",
 ];
 
-const MOMENT: &str = r#"
+/*>>SNAPSHOT_SCRIPT*/ const MOMENT: &str = r#"
 const shown = (name) => document.querySelector(`[data-testid="${name}"]`);
 const titles = (card, what) => [...card.querySelectorAll(what)].map((element) => element.dataset.name);
 return {
@@ -76,19 +76,19 @@ return {
   }),
 };"#;
 
-/// What has the focus.
+/// The element that has the keyboard focus.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 pub struct Focus {
-    /// Its test id, or its id, or what it is.
+    /// The element's test id, or else its id, class or tag name.
     pub id: String,
-    /// What it is called.
+    /// The element's accessible name.
     #[serde(default)]
     pub name: String,
-    /// True when it shows that it has the focus.
+    /// Whether a focus ring is visible.
     pub seen: bool,
 }
 
-const FOCUS: &str = r#"
+/*>>FOCUS_SCRIPT*/ const FOCUS: &str = r#"
 const it = document.activeElement;
 if (!it || it === document.body) return null;
 const ringed = (style) => style.outlineStyle !== "none" && parseFloat(style.outlineWidth) >= 2;
@@ -98,37 +98,37 @@ return {
   seen: around.some((one) => ringed(getComputedStyle(one))) || ringed(getComputedStyle(it, "::after")),
 };"#;
 
-const EVENTS: &str = r#"
+/*>>EVENTS_SCRIPT*/ const EVENTS: &str = r#"
 return [...document.querySelectorAll('[data-testid="event"]:not(.future)')]
   .map((line) => line.querySelector("button > span:last-child").textContent);"#;
 
 impl Moment {
-    /// The clock in seconds.
+    /// Returns the displayed time in seconds.
     pub fn seconds(&self) -> f64 {
         let parts = self.time.split(':').map(|part| part.parse::<f64>().unwrap_or(f64::NAN));
         parts.fold(0.0, |sum, part| sum * 60.0 + part)
     }
 
-    /// A count of the tally, which must be in sight.
-    pub fn count(&self, of: &str) -> Result<u32> {
-        self.tally.get(of).copied().with_context(|| format!("no count of {of} tasks is in sight"))
+    /// Returns the number of tasks in `state`, or an error if it is not displayed.
+    pub fn count(&self, state: &str) -> Result<u32> {
+        self.tally.get(state).copied().with_context(|| format!("no count of {state} tasks is in sight"))
     }
 
-    /// The card of a worker, which must be there.
+    /// Returns the card of the worker `name`, or an error if there is none.
     pub fn worker(&self, name: &str) -> Result<&Worker> {
         self.workers.iter().find(|worker| worker.name == name).with_context(|| format!("there is no worker {name}"))
     }
 }
 
 impl Page {
-    /// The attribute of the first element that this selector finds.
+    /// Returns the attribute `name` of the first element that matches `selector`.
     pub async fn attribute(&self, selector: &str, name: &str) -> Result<Option<String>> {
         let script = "return document.querySelector(arguments[0])?.getAttribute(arguments[1]) ?? null";
         self.ask(script, vec![json!(selector), json!(name)]).await
     }
 
-    /// Clicks on the first element that this selector finds, wherever it is.
-    pub async fn press_on(&self, selector: &str) -> Result<()> {
+    /// Dispatches a click event on the first element that matches `selector`, even if it is out of view.
+    /*>>dispatch_click*/ pub async fn press_on(&self, selector: &str) -> Result<()> {
         let script = "
             const found = document.querySelector(arguments[0]);
             found?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
@@ -137,31 +137,30 @@ impl Page {
         self.until(selector, pressed).await
     }
 
-    /// Loads a page of the site anew, also when only its fragment differs from the present one.
+    /// Loads `path` from scratch, even if only its fragment differs from the current URL.
     pub async fn load(&self, path: &str) -> Result<()> {
         self.client.goto("about:blank").await?;
         self.client.goto(&format!("{}{path}", self.address)).await.with_context(|| path.to_owned())?;
-        // On a busy machine the driver can return before the new page is parsed. A page that redirects answers nothing.
+        // On a busy machine the driver can return before the new page is parsed. The script may fail during a redirect.
         let script = "return location.href !== 'about:blank' && document.readyState !== 'loading'";
         self.until(path, async || Ok(self.ask(script, Vec::new()).await.unwrap_or(false).then_some(()))).await
     }
 
-    /// Opens the playground with this fragment, or without one, from nothing.
+    /// Loads the playground with the URL `fragment`, which may be empty, and waits until it has started.
     pub async fn open(&self, fragment: &str) -> Result<()> {
         self.load(&format!("play/{fragment}")).await?;
         self.until("the program", async || Ok(self.text("time").await?.filter(|time| !time.is_empty()))).await?;
         Ok(())
     }
 
-    /// Opens a built-in scenario at a moment; time stands still.
+    /// Opens a built-in scenario, paused at time `at`.
     pub async fn open_at(&self, key: &str, at: Time) -> Result<()> {
         let scenario = builtin::scenario(key).with_context(|| format!("{key} is not built in"))?;
         self.open(&format!("#{}", link::encode(&scenario, &[], at, None))).await
     }
 
-    /// Opens the default scenario after its first election and without the faults of its script, which would come in the way
-    /// of a slow test. Time passes, and nothing was clicked.
-    pub async fn open_calm(&self) -> Result<()> {
+    /// Opens the default scenario after its first election and without its scripted faults, which would disturb a slow test. Playback is started by keyboard, so nothing has been clicked.
+    /*>>open_without_faults*/ pub async fn open_calm(&self) -> Result<()> {
         let mut scenario = builtin::scenario("playground").context("it is built in")?;
         scenario.script.truncate(1);
         self.open(&format!("#{}", link::encode(&scenario, &[], Time(2_000_000), None))).await?;
@@ -169,54 +168,53 @@ impl Page {
         self.until("time to pass", async || Ok(self.moment().await?.playing.then_some(()))).await
     }
 
-    /// Opens the site, and stops time where it then is.
+    /// Opens the playground and pauses it.
     pub async fn open_and_pause(&self) -> Result<()> {
         self.open("").await?;
         self.play(false).await
     }
 
-    /// Starts or stops time. A short run may end before the test sees it play.
+    /// Starts or pauses playback. A short run may end before the test sees it play.
     pub async fn play(&self, playing: bool) -> Result<()> {
         let before = self.moment().await?;
         if before.playing != playing {
             self.click("play").await?;
         }
-        let what = if playing { "time to pass" } else { "time to stand still" };
-        let obeyed = |now: Moment| now.playing == playing || playing && now.time != before.time;
-        self.until(what, async || Ok(obeyed(self.moment().await?).then_some(()))).await
+        let description = if playing { "time to pass" } else { "time to stand still" };
+        let has_taken_effect = |now: Moment| now.playing == playing || playing && now.time != before.time;
+        self.until(description, async || Ok(has_taken_effect(self.moment().await?).then_some(()))).await
     }
 
-    /// What the page shows now.
-    pub async fn moment(&self) -> Result<Moment> {
+    /// Returns a snapshot of what the page displays.
+    /*>>snapshot*/ pub async fn moment(&self) -> Result<Moment> {
         self.ask(MOMENT, Vec::new()).await
     }
 
-    /// The text of the first element with this test id; nothing when there is none.
+    /// Returns the text of the first element with the test id `id`, if there is one.
     pub async fn text(&self, id: &str) -> Result<Option<String>> {
         let script = "return document.querySelector(`[data-testid=\"${arguments[0]}\"]`)?.textContent.trim() ?? null";
         self.ask(script, vec![json!(id)]).await
     }
 
-    /// Waits until the element with this test id says all of these words, and returns its text.
-    pub async fn says(&self, id: &str, words: &[&str]) -> Result<String> {
-        let what = format!("{id} to say {words:?}");
-        let said = async || Ok(self.text(id).await?.filter(|text| words.iter().all(|word| text.contains(word))));
-        let waited = self.until(&what, said).await;
+    /// Waits until the element with the test id `id` contains all `phrases`, and returns its text.
+    /*>>expect_text*/ pub async fn says(&self, id: &str, phrases: &[&str]) -> Result<String> {
+        let description = format!("{id} to say {phrases:?}");
+        let matching_text = async || Ok(self.text(id).await?.filter(|text| phrases.iter().all(|phrase| text.contains(phrase))));
+        let waited = self.until(&description, matching_text).await;
         match waited {
             Ok(text) => Ok(text),
             Err(error) => Err(error.context(format!("{id} says {:?}", self.text(id).await?))),
         }
     }
 
-    /// The element with this test id, as soon as it is there.
+    /// Waits for the element with the test id `id` and returns it.
     pub async fn find(&self, id: &str) -> Result<Element> {
         let selector = format!("[data-testid='{id}']");
         let found = async || Ok(self.client.find(Locator::Css(&selector)).await.ok());
         self.until(id, found).await
     }
 
-    /// Clicks on the middle of it. A click that the element's redrawing got in the way of is tried again. What is in the
-    /// menu is clicked there.
+    /// Clicks the centre of the element with the test id `id`, opening the menu first if necessary. Retries if a redraw makes the click fail.
     pub async fn click(&self, id: &str) -> Result<()> {
         if IN_MENU.contains(&id) && self.text(id).await?.is_none() {
             self.until("the menu to open", async || Ok(self.find("menu").await?.click().await.ok())).await?;
@@ -233,7 +231,7 @@ impl Page {
         self.until(&format!("{id} to take a click"), click).await
     }
 
-    /// Clicks each in turn.
+    /// Clicks the elements with these test ids in order.
     pub async fn click_all(&self, ids: &[&str]) -> Result<()> {
         for id in ids {
             self.click(id).await?;
@@ -241,12 +239,12 @@ impl Page {
         Ok(())
     }
 
-    /// Presses keys one after the other, whatever has the focus.
+    /// Presses `keys` in order on the focused element.
     pub async fn press(&self, keys: &[Key]) -> Result<()> {
         self.type_keys(keys.iter().map(|key| char::from(*key))).await
     }
 
-    /// Types a text, whatever has the focus.
+    /// Types `text` into the focused element.
     pub async fn type_text(&self, text: &str) -> Result<()> {
         self.type_keys(text.chars()).await
     }
@@ -264,35 +262,35 @@ impl Page {
     }
 
     /// Presses a letter while the control key is held.
-    pub async fn press_with_control(&self, letter: char) -> Result<()> {
+    pub async fn press_with_control(&self, key: char) -> Result<()> {
         let control = char::from(Key::Control);
         let keys = KeyActions::new("keys".to_owned())
             .then(KeyAction::Down { value: control })
-            .then(KeyAction::Down { value: letter })
-            .then(KeyAction::Up { value: letter })
+            .then(KeyAction::Down { value: key })
+            .then(KeyAction::Up { value: key })
             .then(KeyAction::Up { value: control });
         Ok(self.client.perform_actions(keys).await?)
     }
 
-    /// What has the focus; nothing when the page as a whole has it.
+    /// Returns the focused element, or `None` if the document body has the focus.
     pub async fn focus(&self) -> Result<Option<Focus>> {
         let found: Option<Focus> = self.ask(FOCUS, Vec::new()).await?;
         let Some(mut focus) = found else { return Ok(None) };
-        // The name as the browser computes it for those who do not see the page.
+        // Get the accessible name that the browser computes for screen readers.
         let expression = json!({ "expression": "document.activeElement" });
         let element = self.chromium("Runtime.evaluate", expression).await?;
-        let only = json!({ "objectId": element["result"]["objectId"], "fetchRelatives": false });
-        let tree = self.chromium("Accessibility.getPartialAXTree", only).await?;
+        let query = json!({ "objectId": element["result"]["objectId"], "fetchRelatives": false });
+        let tree = self.chromium("Accessibility.getPartialAXTree", query).await?;
         focus.name = tree["nodes"][0]["name"]["value"].as_str().unwrap_or_default().trim().to_owned();
         Ok(Some(focus))
     }
 
-    /// Waits until the focus is on what has this test id, or is this element's id, and can be seen and named.
-    pub async fn focused(&self, id: &str) -> Result<Focus> {
-        let what = format!("the focus on {id}");
-        let there = async || Ok(self.focus().await?.filter(|focus| focus.id == id));
-        let waited = self.until(&what, there).await;
-        let Ok(focus) = waited else { bail!("{what} does not come: it is on {:?}", self.focus().await?) };
+    /// Waits until the element with the test id or id `id` has the focus, and checks that it has a focus ring and an accessible name.
+    /*>>expect_focus*/ pub async fn focused(&self, id: &str) -> Result<Focus> {
+        let description = format!("the focus on {id}");
+        let matching_focus = async || Ok(self.focus().await?.filter(|focus| focus.id == id));
+        let waited = self.until(&description, matching_focus).await;
+        let Ok(focus) = waited else { bail!("{description} does not come: it is on {:?}", self.focus().await?) };
         ensure!(focus.seen, "{id} does not show that it has the focus");
         ensure!(!focus.name.is_empty(), "{id} has no name");
         Ok(focus)
@@ -317,11 +315,11 @@ impl Page {
         .await
     }
 
-    /// Clicks on the scrubber at a share of its width, and waits until the page is there.
+    /// Clicks the timeline at the fraction `share` of its width, and waits until the page shows that time.
     pub async fn scrub(&self, share: f64) -> Result<Moment> {
         let scrubber = self.find("scrubber").await?;
         let (left, _, width, _) = scrubber.rectangle().await?;
-        let reach: f64 = scrubber.attr("aria-valuemax").await?.context("a slider has an end")?.parse()?;
+        let max_ms: f64 = scrubber.attr("aria-valuemax").await?.context("a slider has an end")?.parse()?;
         // The middle of an element is a whole pixel, rounded down.
         let x = (width * share).round() - (width / 2.0).floor();
         let duration = Some(Duration::ZERO);
@@ -330,20 +328,20 @@ impl Page {
             .then(PointerAction::Down { button: MOUSE_BUTTON_LEFT })
             .then(PointerAction::Up { button: MOUSE_BUTTON_LEFT });
         self.client.perform_actions(clicks).await?;
-        let wanted = share * reach / 1e3;
-        let pixel = reach / 1e3 / width;
-        let what = format!("a click at {} of {width} pixels from {left} to lead to {wanted} s", width * share);
-        let near = |moment: &Moment| (moment.seconds() - wanted).abs() <= 2.0 * pixel;
-        self.until(&what, async || Ok(Some(self.moment().await?).filter(near))).await
+        let wanted = share * max_ms / 1e3;
+        let pixel = max_ms / 1e3 / width;
+        let description = format!("a click at {} of {width} pixels from {left} to lead to {wanted} s", width * share);
+        let near = |snapshot: &Moment| (snapshot.seconds() - wanted).abs() <= 2.0 * pixel;
+        self.until(&description, async || Ok(Some(self.moment().await?).filter(near))).await
     }
 
-    /// Chooses a line of a chooser by its value.
+    /// Selects the option `value` in the `<select>` with the test id `id`.
     pub async fn choose(&self, id: &str, value: &str) -> Result<()> {
         let chosen = async || Ok(self.find(id).await?.select_by_value(value).await.ok());
         self.until(&format!("{id} to take {value}"), chosen).await
     }
 
-    /// Replaces what stands in a text field, in one go, as pasting does.
+    /// Replaces the content of a text field in one step, as pasting does.
     pub async fn fill(&self, id: &str, text: &str) -> Result<()> {
         let script = "
             const field = document.querySelector(`[data-testid=\"${arguments[0]}\"]`);
@@ -355,13 +353,13 @@ impl Page {
         Ok(())
     }
 
-    /// The sentences of the events so far that contain these words, as the events panel lists them.
-    pub async fn events(&self, words: &str) -> Result<Vec<String>> {
+    /// Returns the past events in the events panel whose text contains `phrase`.
+    pub async fn events(&self, phrase: &str) -> Result<Vec<String>> {
         if self.text("event-filter").await?.is_none() {
             self.click("tab-events").await?;
         }
-        self.fill("event-filter", words).await?;
-        let lower = words.to_lowercase();
+        self.fill("event-filter", phrase).await?;
+        let lower = phrase.to_lowercase();
         self.until("the filter to work", async || {
             let lines: Vec<String> = self.ask(EVENTS, Vec::new()).await?;
             Ok(lines.iter().all(|line| line.to_lowercase().contains(&lower)).then_some(lines))
@@ -369,12 +367,12 @@ impl Page {
         .await
     }
 
-    /// Waits for an event whose sentence contains these words.
-    pub async fn event(&self, words: &str) -> Result<String> {
-        self.until(&format!("the event {words:?}"), async || Ok(self.events(words).await?.pop())).await
+    /// Waits for an event whose text contains `phrase`.
+    pub async fn event(&self, phrase: &str) -> Result<String> {
+        self.until(&format!("the event {phrase:?}"), async || Ok(self.events(phrase).await?.pop())).await
     }
 
-    /// What the address bar carries, once it is about the moment that the page shows.
+    /// Waits until the URL encodes the displayed time, and returns the decoded link.
     pub async fn link(&self) -> Result<Link> {
         self.until("the address to be about this moment", async || {
             let address = self.client.current_url().await?;

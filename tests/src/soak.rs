@@ -25,105 +25,105 @@ use switchyard::trace::Invariant;
 use switchyard::world::World;
 use witness::Witness;
 
-/// Tasks of a run.
+/// The number of tasks in a run under load.
 pub const TASKS: u64 = 50;
 
-/// What is soaked.
+/// A consensus protocol under test, optionally with a deliberate bug.
 #[derive(Clone, Copy, Debug)]
 pub struct Trial {
     /// The protocol's key.
     pub protocol: &'static str,
-    /// The rule that is broken, and the promises that it is known to break.
+    /// The key of the deliberate bug, and the invariants that it is known to violate.
     pub mistake: Option<(&'static str, &'static [Invariant])>,
 }
 
-/// What came of one seed.
+/// The result of one seed.
 #[derive(Clone, Debug, Default)]
 pub struct Outcome {
-    /// Tasks that were done.
+    /// The number of completed tasks.
     pub completed: u64,
-    /// What was broken first, if anything was.
-    pub broken: Option<Invariant>,
-    happened: Vec<&'static str>,
+    /// The first violated invariant, if any.
+    /*>>violation*/ pub broken: Option<Invariant>,
+    /*>>goals_reached*/ happened: Vec<&'static str>,
 }
 
 impl Outcome {
-    /// True when every promise was kept.
-    pub fn is_good(&self) -> bool {
+    /// Returns whether all tasks completed without a violation.
+    /*>>passed*/ pub fn is_good(&self) -> bool {
         self.completed == TASKS && self.broken.is_none()
     }
 }
 
-/// What many seeds came to.
+/// The combined results of many seeds.
 #[derive(Clone, Debug, Default)]
 pub struct Report {
-    /// The seeds that broke a promise or left tasks undone, with what they did.
-    pub bad: Vec<String>,
-    /// What has to happen in some run, or the runs were too easy; and for how many seeds it did.
-    pub happened: BTreeMap<&'static str, u64>,
+    /// A description of each seed that failed a check or left tasks unfinished.
+    /*>>failures*/ pub bad: Vec<String>,
+    /// The number of seeds that reached each coverage goal. A goal with no seeds means that the runs were too easy.
+    /*>>coverage*/ pub happened: BTreeMap<&'static str, u64>,
 }
 
 impl Report {
-    /// What has to happen sometimes, and never did.
-    pub fn never(&self) -> Vec<&'static str> {
-        self.happened.iter().filter(|(_, count)| **count == 0).map(|(what, _)| *what).collect()
+    /// Returns the coverage goals that no seed reached.
+    /*>>missed_goals*/ pub fn never(&self) -> Vec<&'static str> {
+        self.happened.iter().filter(|(_, count)| **count == 0).map(|(goal, _)| *goal).collect()
     }
 }
 
 impl Trial {
-    /// Every protocol, with all its rules.
+    /// Returns a trial without a deliberate bug for every protocol.
     pub fn all() -> impl Iterator<Item = Self> {
         Consensus::TABLE[1..].iter().map(|entry| Self { protocol: entry.key, mistake: None })
     }
 
-    /// The same protocol with each of its mistakes. Storms change members by joint consensus, which is safe with `early_change`.
+    /// Returns a trial for each deliberate bug of this protocol, except `early_change`. Storms change membership by joint consensus, where that bug is harmless.
     pub fn mistakes(self) -> impl Iterator<Item = Self> {
         let rules = profile(self.protocol).into_iter().flat_map(|profile| profile.mistakes);
         let rules = rules.filter(|rule| rule.key != "early_change");
         rules.map(move |rule| Self { mistake: Some((rule.key, rule.breaks)), ..self })
     }
 
-    /// The control plane as YAML, with those of `params` that the protocol has.
+    /// Returns the control plane's configuration as YAML, with those of `params` that the protocol supports.
     fn control(self, params: &[(&str, &str)]) -> String {
-        let known = ControlPolicy::new(self.protocol).expect("trials come from the table").entry().params;
+        let supported = ControlPolicy::new(self.protocol).expect("trials come from the table").entry().params;
         // Faults make a clock wrong by up to a quarter, and a lease has to allow for that.
-        let all = params.iter().copied().chain([("drift", "0.25")]).chain(self.mistake.map(|(key, _)| (MISTAKE, key)));
-        let own = all.filter(|(key, _)| known.iter().any(|param| param.key == *key));
-        let own: Vec<_> = own.map(|(key, value)| format!("{key}: {value}")).collect();
-        format!("{{{}: {{{}}}}}", self.protocol, own.join(", "))
+        let candidates = params.iter().copied().chain([("drift", "0.25")]).chain(self.mistake.map(|(key, _)| (MISTAKE, key)));
+        let settings = candidates.filter(|(key, _)| supported.iter().any(|param| param.key == *key));
+        let settings: Vec<_> = settings.map(|(key, value)| format!("{key}: {value}")).collect();
+        format!("{{{}: {{{}}}}}", self.protocol, settings.join(", "))
     }
 
-    /// The two scenarios of a seed: under load, and in a storm.
+    /// Returns the two scenarios of a seed: under load, and in a storm of faults.
     pub fn scenarios(self, seed: u64) -> [Scenario; 2] {
         [load::scenario(self, seed), storm::scenario(self, seed)]
     }
 
-    /// Runs one seed; `change` is done to the world under load before it begins.
-    pub fn run(self, seed: u64, change: impl FnOnce(&mut World)) -> Outcome {
+    /// Runs one seed. `prepare` may modify the load scenario's world before it starts.
+    pub fn run(self, seed: u64, prepare: impl FnOnce(&mut World)) -> Outcome {
         let [mut load, mut storm] = self.scenarios(seed).each_ref().map(world);
-        change(&mut load);
-        let mut witness = Witness::default();
+        prepare(&mut load);
+        let mut coverage = Witness::default();
         while load.tally().completed < TASKS && load.now() < load.until() {
-            load.run(load.now() + Duration::SECOND, &mut witness);
+            load.run(load.now() + Duration::SECOND, &mut coverage);
         }
-        load.run(load.now() + Duration::SECOND, &mut witness);
-        storm.run(Time::NEVER, &mut witness);
-        let broken = load.broken().or(storm.broken()).map(|violation| violation.invariant);
-        Outcome { completed: load.tally().completed, broken, happened: witness.happened }
+        load.run(load.now() + Duration::SECOND, &mut coverage);
+        storm.run(Time::NEVER, &mut coverage);
+        let violation = load.broken().or(storm.broken()).map(|violation| violation.invariant);
+        Outcome { completed: load.tally().completed, broken: violation, happened: coverage.happened }
     }
 
-    /// Runs many seeds, on every processor there is; `done` is told after each. A panic counts as nothing done.
-    pub fn run_all(self, seeds: Range<u64>, done: impl Fn() + Sync) -> Report {
+    /// Runs `seeds` on all cores, calling `on_seed_done` after each. A panic counts as no tasks completed.
+    pub fn run_all(self, seeds: Range<u64>, on_seed_done: impl Fn() + Sync) -> Report {
         let run = |seed| (self.run(seed, |_| {}), liveness::Case::draw(self.protocol, seed).run(|_| {}));
-        let outcomes = each_seed(seeds, run, done);
+        let outcomes = each_seed(seeds, run, on_seed_done);
         let mut report =
-            Report { bad: Vec::new(), happened: witness::sometimes(self.protocol).map(|it| (it, 0)).collect() };
+            Report { bad: Vec::new(), happened: witness::sometimes(self.protocol).map(|goal| (goal, 0)).collect() };
         for (seed, outcome) in outcomes {
             let (outcome, liveness) = outcome.unwrap_or((Outcome::default(), Ok(())));
-            outcome.happened.iter().for_each(|what| *report.happened.entry(what).or_default() += 1);
+            outcome.happened.iter().for_each(|goal| *report.happened.entry(goal).or_default() += 1);
             if !outcome.is_good() {
-                let broken = outcome.broken.map_or_else(String::new, |broken| format!(", broken: {broken:?}"));
-                report.bad.push(format!("seed {seed}: {} of {TASKS} tasks done{broken}", outcome.completed));
+                let violation = outcome.broken.map_or_else(String::new, |violation| format!(", broken: {violation:?}"));
+                report.bad.push(format!("seed {seed}: {} of {TASKS} tasks done{violation}", outcome.completed));
             } else if let Err(failure) = liveness {
                 report.bad.push(format!(
                     "seed {seed}: {failure}; `soak liveness {seed} {}` prints the scenario",
@@ -134,20 +134,20 @@ impl Trial {
         report
     }
 
-    /// The first promise that a run breaks, and when, if it is one that the mistake is known to break.
-    pub fn harm(self, scenario: &Scenario) -> Option<(Invariant, Time)> {
+    /// Returns the first invariant that `scenario` violates and the time, if the deliberate bug is known to violate it.
+    /*>>expected_violation*/ pub fn harm(self, scenario: &Scenario) -> Option<(Invariant, Time)> {
         let mut world = world(scenario);
         while world.broken().is_none() && world.step(&mut ()) {}
-        let broken = world.broken()?.invariant;
-        self.mistake?.1.contains(&broken).then_some((broken, world.now()))
+        let violation = world.broken()?.invariant;
+        self.mistake?.1.contains(&violation).then_some((violation, world.now()))
     }
 
-    /// The first seed whose storm shows the harm of the mistake.
-    pub fn hunt(self, mut seeds: Range<u64>) -> Option<(u64, Invariant)> {
+    /// Returns the first seed whose storm exposes the deliberate bug, with the violated invariant.
+    /*>>find_violating_seed*/ pub fn hunt(self, mut seeds: Range<u64>) -> Option<(u64, Invariant)> {
         seeds.find_map(|seed| Some((seed, self.harm(&storm::scenario(self, seed))?.0)))
     }
 
-    /// The storm of such a seed without the steps that the harm does not need.
+    /// Returns the storm of `seed` without the steps that are not needed to expose the deliberate bug.
     pub fn shrink(self, seed: u64) -> Scenario {
         let mut scenario = storm::scenario(self, seed);
         loop {
@@ -171,40 +171,40 @@ impl Trial {
     }
 }
 
-/// Runs seeds on all cores; `None` for one that panics.
+/// Runs `seeds` on all cores. The result is `None` for a seed that panics.
 fn each_seed<T: Send>(
     seeds: Range<u64>,
     run: impl Fn(u64) -> T + Sync + panic::RefUnwindSafe,
-    done: impl Fn() + Sync,
+    on_seed_done: impl Fn() + Sync,
 ) -> BTreeMap<u64, Option<T>> {
     let workers = thread::available_parallelism().map_or(1, NonZero::get);
     let attempt = |seed| (seed, panic::catch_unwind(|| run(seed)).ok());
-    let share =
-        |worker| seeds.clone().skip(worker).step_by(workers).map(attempt).inspect(|_| done()).collect::<Vec<_>>();
+    let run_share =
+        |worker| seeds.clone().skip(worker).step_by(workers).map(attempt).inspect(|_| on_seed_done()).collect::<Vec<_>>();
     thread::scope(|scope| {
-        let handles: Vec<_> = (0..workers).map(|worker| scope.spawn(move || share(worker))).collect();
+        let handles: Vec<_> = (0..workers).map(|worker| scope.spawn(move || run_share(worker))).collect();
         handles.into_iter().flat_map(|handle| handle.join().expect("panics are caught")).collect()
     })
 }
 
-/// Runs seeds that each tell what happened in them, or what is wrong. Everything in `sometimes` has to happen in one.
+/// Runs `seeds`, each of which returns the coverage goals it reached or an error. Each of `goals` must be reached by some seed.
 fn report(
     seeds: Range<u64>,
-    sometimes: &[&'static str],
+    goals: &[&'static str],
     run: fn(u64) -> Result<Vec<&'static str>, String>,
-    done: impl Fn() + Sync,
+    on_seed_done: impl Fn() + Sync,
 ) -> Report {
-    let mut report = Report { bad: Vec::new(), happened: sometimes.iter().map(|what| (*what, 0)).collect() };
-    for (seed, outcome) in each_seed(seeds, run, done) {
+    let mut report = Report { bad: Vec::new(), happened: goals.iter().map(|goal| (*goal, 0)).collect() };
+    for (seed, outcome) in each_seed(seeds, run, on_seed_done) {
         match outcome.unwrap_or_else(|| Err("a panic".to_owned())) {
-            Ok(happened) => happened.into_iter().for_each(|what| *report.happened.entry(what).or_default() += 1),
-            Err(wrong) => report.bad.push(format!("seed {seed}: {wrong}")),
+            Ok(reached) => reached.into_iter().for_each(|goal| *report.happened.entry(goal).or_default() += 1),
+            Err(error) => report.bad.push(format!("seed {seed}: {error}")),
         }
     }
     report
 }
 
-/// One of some choices, which `|` separates.
+/// Picks one of the `|`-separated `choices` at random.
 fn one_of(rng: &mut Rng, choices: &'static str) -> &'static str {
     let choices: Vec<_> = choices.split('|').collect();
     choices[rng.below(choices.len() as u64) as usize]

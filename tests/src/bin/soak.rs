@@ -1,4 +1,4 @@
-//! Any number of seeds under random faults, with a bar: `cargo xtask soak --seeds 100000`.
+//! Runs any number of seeds under random faults, with a progress bar: `cargo xtask soak --seeds 100000`.
 
 use indicatif::{ProgressBar, ProgressStyle};
 use std::ops::Range;
@@ -15,14 +15,17 @@ soak storm SEED [PROTOCOL]         its storm
 soak liveness SEED [PROTOCOL]      its scenario with drawn parameters, without the faults that a failure does not need
 soak shrink SEED MISTAKE           its storm, cut down to what shows the mistake";
 
-/// A soak that draws its protocol: its name, its runs, and the scenario of a seed.
-type Mixed = (&'static str, fn(Range<u64>, Done) -> Report, fn(u64) -> Scenario);
+/// A soak suite that picks its protocol at random: its name, a function that runs seeds, and a function that returns a seed's scenario.
+/*>>Suite*/ type Mixed = (&'static str, fn(Range<u64>, Done) -> Report, fn(u64) -> Scenario);
 
-const MIXED: [Mixed; 3] = [
-    (laws::NAME, |seeds, done| laws::run_all(seeds, done), laws::scenario),
-    (resilience::NAME, |seeds, done| resilience::run_all(seeds, done), resilience::scenario),
-    (progress::NAME, |seeds, done| progress::run_all(seeds, done), progress::scenario),
+/*>>SUITES*/ const MIXED: [Mixed; 3] = [
+    (laws::NAME, |seeds, on_seed_done| laws::run_all(seeds, on_seed_done), laws::scenario),
+    (resilience::NAME, |seeds, on_seed_done| resilience::run_all(seeds, on_seed_done), resilience::scenario),
+    (progress::NAME, |seeds, on_seed_done| progress::run_all(seeds, on_seed_done), progress::scenario),
 ];
+
+/// The number of seeds from which every tracked kind of event must have occurred.
+const SEEDS_FOR_FULL_COVERAGE: u64 = 2_000;
 
 fn main() -> ExitCode {
     let arguments: Vec<_> = std::env::args().skip(1).collect();
@@ -33,12 +36,12 @@ fn main() -> ExitCode {
         "mistakes" | "shrink" => Trial::all().flat_map(Trial::mistakes).collect(),
         _ => Trial::all().collect(),
     };
-    trials.retain(|it| name.is_none_or(|name| it.protocol == name || it.mistake.is_some_and(|(key, _)| key == name)));
-    let mixed = MIXED.iter().find(|mixed| name.is_some_and(|name| name == mixed.0));
-    match (command, &numbers[..], trials.first(), mixed) {
+    trials.retain(|trial| name.is_none_or(|name| trial.protocol == name || trial.mistake.is_some_and(|(key, _)| key == name)));
+    let suite = MIXED.iter().find(|suite| name.is_some_and(|name| name == suite.0));
+    match (command, &numbers[..], trials.first(), suite) {
         ("", &[first, count], _, Some((name, run, _))) => {
-            let good = watched(name, count, &|done| run(first..first.saturating_add(count), done));
-            return ExitCode::from(u8::from(!good));
+            let passed = watched(name, count, &|on_seed_done| run(first..first.saturating_add(count), on_seed_done));
+            return ExitCode::from(u8::from(!passed));
         }
         ("show", &[seed], _, Some((.., scenario))) => print!("{}", scenario(seed).to_yaml()),
         ("" | "mistakes", &[first, count], Some(_), _) => {
@@ -61,29 +64,29 @@ fn main() -> ExitCode {
 }
 
 fn soak(trial: Trial, seeds: Range<u64>) -> bool {
-    watched(trial.protocol, seeds.end - seeds.start, &|done| trial.run_all(seeds.clone(), done))
+    watched(trial.protocol, seeds.end - seeds.start, &|on_seed_done| trial.run_all(seeds.clone(), on_seed_done))
 }
 
-/// Is called after each seed.
-type Done<'a> = &'a (dyn Fn() + Sync);
+/// A callback that is invoked after each seed.
+/*>>OnSeedDone*/ type Done<'a> = &'a (dyn Fn() + Sync);
 
-fn watched(name: &'static str, count: u64, run: &dyn Fn(Done) -> Report) -> bool {
+/*>>run_with_progress*/ fn watched(name: &'static str, count: u64, run: &dyn Fn(Done) -> Report) -> bool {
     let style = ProgressStyle::with_template("{msg} {bar:40} {pos} of {len} seeds, {eta} left");
     let bar = ProgressBar::new(count).with_style(style.expect("the template is sound")).with_message(name);
     let report = run(&|| bar.inc(1));
     bar.finish_and_clear();
-    for (what, count) in &report.happened {
-        println!("{count:>9} seeds had {what}");
+    for (event, count) in &report.happened {
+        println!("{count:>9} seeds had {event}");
     }
-    report.bad.iter().for_each(|bad| println!("{bad}"));
-    let good = count - report.bad.len() as u64;
-    println!("{name}: {good} of {count} seeds kept every promise and finished every task");
-    report.bad.is_empty() && (report.never().is_empty() || count < 2_000)
+    report.bad.iter().for_each(|failure| println!("{failure}"));
+    let passed = count - report.bad.len() as u64;
+    println!("{name}: {passed} of {count} seeds kept every promise and finished every task");
+    report.bad.is_empty() && (report.never().is_empty() || count < SEEDS_FOR_FULL_COVERAGE)
 }
 
-fn hunt(trial: Trial, seeds: Range<u64>) -> bool {
+/*>>find_violation*/ fn hunt(trial: Trial, seeds: Range<u64>) -> bool {
     let found = trial.hunt(seeds);
-    let told = found.map_or_else(|| "not found".to_owned(), |(seed, broken)| format!("seed {seed} breaks {broken:?}"));
-    println!("{} {}: {told}", trial.protocol, trial.mistake.map_or("", |(key, _)| key));
+    let outcome = found.map_or_else(|| "not found".to_owned(), |(seed, violation)| format!("seed {seed} breaks {violation:?}"));
+    println!("{} {}: {outcome}", trial.protocol, trial.mistake.map_or("", |(key, _)| key));
     found.is_some()
 }

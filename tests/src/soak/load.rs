@@ -27,10 +27,9 @@ pub(super) fn scenario(trial: Trial, seed: u64) -> Scenario {
         "{partition: 0.7, cut: 0.5, timeout: 0.3, isolate: 0.2}",
         "{pause: 0.8, crash: 0.2, worker_crash: 0.2, slow: 0.5}",
     ]);
-    // A server that was removed hears no leader, and deposes every one with its campaigns, unless those who do hear
-    // one take no notice (Raft, section 6): without that rule nothing is promised.
+    // A removed server gets no heartbeats and keeps deposing leaders with its campaigns. Progress is only guaranteed if servers with a live leader ignore it (Raft, section 6).
     let stickiness = if rates.contains("membership") { "true" } else { stickiness };
-    // Elections only come to an end where messages are much faster than timeouts (Raft, section 5.6).
+    // Elections only terminate if messages are much faster than timeouts (Raft, section 5.6).
     let slow = latency.contains("60ms") || loss == "0.2";
     let timeouts = [("election_timeout_min", "500ms"), ("election_timeout_max", "1s"), ("lease", "400ms")];
     let mut params = vec![
@@ -63,10 +62,10 @@ faults: {{random: {rates}, until: 20s}}
     within_bounds(Scenario::parse(&text).expect("the scenario reads"))
 }
 
-/// A log in memory outlives the crashes of a minority only. With such a log the other nodes freeze where they would crash.
-fn within_bounds(mut scenario: Scenario) -> Scenario {
+/// Limits crashes to a minority if the log is only in memory, since it would not survive more. The other nodes are paused instead.
+/*>>limit_crashes*/ fn within_bounds(mut scenario: Scenario) -> Scenario {
     let abilities = scenario.control.as_ref().and_then(ControlPolicy::abilities);
-    let Some(abilities) = abilities.filter(|it| it.volatile_log) else { return scenario };
+    let Some(abilities) = abilities.filter(|abilities| abilities.volatile_log) else { return scenario };
     let controls = scenario.names().control;
     let spared = &controls[(controls.len() - 1) / 2..];
     scenario.script = swarm::steps(&scenario, &controls, &scenario.node_names());

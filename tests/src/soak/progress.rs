@@ -1,4 +1,4 @@
-//! Features drawn together, and faults that end: afterwards every task has to end, or be stuck for a reason that the draw has.
+//! Soak tests of random feature combinations under temporary faults. After the faults, every task must end, unless the scenario has a known reason to get stuck (an exemption).
 
 use super::{Report, Trial, any_policy, one_of, report, world};
 use std::fmt::Write as _;
@@ -12,24 +12,24 @@ use switchyard::queue::Queue;
 use switchyard::rng::Rng;
 use switchyard::scenario::Scenario;
 
-/// What `soak` calls it.
+/// The suite's name on the `soak` command line.
 pub const NAME: &str = "progress";
 
-/// Every source has ended by then.
+/// The time in seconds at which the random arrivals end.
 const ARRIVALS: u64 = 12;
-/// Seconds after the last fault. The slowest draw has 6,000 tasks, of which late binding ends 8 a second on a slow network.
+/// The seconds allowed after the last fault. The slowest scenario has 6,000 tasks, of which late binding completes 8 per second on a slow network.
 const DRAIN: u64 = 1_500;
-/// A run that takes more steps multiplies its messages.
+/// The step limit. Exceeding it indicates a flood of messages.
 const STEPS_MAX: u64 = 30_000_000;
 
 const NETWORKS: &str = "|latency: {uniform: {low: 1ms, high: 2ms}},|latency: {exponential: {mean: 10ms}},\
     |latency: {uniform: {low: 20ms, high: 60ms}},|latency: {fixed: 5ms}, loss: 0.02,";
 const DETECTORS: &str = "{heartbeat: 200ms, timeout: 1s}|{heartbeat: 2s, timeout: 6s}|phi_accrual|chen|swim|gossip";
-const SWARMS: &str = "{crash: 0.3, pause: 0.2, worker_crash: 0.2, partition: 0.2, cut: 0.2}|{worker_crash: 0.5, isolate: 0.5}\
+/*>>FAULT_RATES*/ const SWARMS: &str = "{crash: 0.3, pause: 0.2, worker_crash: 0.2, partition: 0.2, cut: 0.2}|{worker_crash: 0.5, isolate: 0.5}\
     |{fill_disk: 0.3, slow_disk: 0.3, slow: 0.3, impair: 0.3, drift: 0.2}";
 
-/// Every feature has to be drawn for some seed, and every exemption has to be needed for one.
-const SOMETIMES: [&str; 12] = [
+/// The coverage goals: every feature must be enabled for some seed, and every exemption must be needed for one.
+/*>>COVERAGE_GOALS*/ const SOMETIMES: [&str; 12] = [
     "containers",
     "an autoscaler",
     "a node pool",
@@ -46,17 +46,17 @@ const SOMETIMES: [&str; 12] = [
 const GANG_DEADLOCK: &str = "exemption: gangs that are placed one by one may deadlock";
 const LOG_LOST: &str = "exemption: Viewstamped Replication without disks loses its log with a majority";
 
-/// A scenario being drawn, as the parts of its text.
-struct Draw {
+/// A builder that assembles a random scenario from YAML fragments.
+/*>>ScenarioBuilder*/ struct Draw {
     rng: Rng,
-    is_late: bool,
-    /// Lines of the lists and of the mapping with these names, and whole sections.
+    /*>>is_late_binding*/ is_late: bool,
+    /// The YAML lines under `workload`. `script` and `policies` are analogous, and `sections` holds complete top-level sections.
     workload: String,
     script: String,
     policies: String,
     sections: String,
-    /// When the last fault ends, in seconds.
-    calm: u64,
+    /// The time in seconds at which the last fault ends.
+    /*>>faults_end*/ calm: u64,
     features: Vec<&'static str>,
     exemptions: Vec<(Cause, &'static str)>,
 }
@@ -69,22 +69,22 @@ macro_rules! line {
 }
 
 impl Draw {
-    fn one(&mut self, choices: &'static str) -> &'static str {
+    /*>>pick*/ fn one(&mut self, choices: &'static str) -> &'static str {
         one_of(&mut self.rng, choices)
     }
 
-    fn key<F: Family>(&mut self) -> &'static str {
+    /*>>pick_policy*/ fn key<F: Family>(&mut self) -> &'static str {
         any_policy::<F>(&mut self.rng)
     }
 
-    /// True for 1 seed in `odds`.
-    fn has(&mut self, feature: &'static str, odds: u64) -> bool {
-        let has = self.rng.below(odds) == 0;
-        self.features.extend(has.then_some(feature));
-        has
+    /// Enables `feature` with a probability of 1 in `odds`, and returns whether it did.
+    /*>>maybe_enable*/ fn has(&mut self, feature: &'static str, odds: u64) -> bool {
+        let is_enabled = self.rng.below(odds) == 0;
+        self.features.extend(is_enabled.then_some(feature));
+        is_enabled
     }
 
-    /// Returns how many control nodes there are.
+    /// Picks a control plane and returns its number of nodes.
     fn control(&mut self) -> u64 {
         let Some(trial) = Trial::all().nth(self.rng.below(Trial::all().count() as u64 + 2) as usize) else { return 0 };
         let nodes = self.one("3|3|5");
@@ -120,10 +120,10 @@ impl Draw {
     }
 
     fn workload(&mut self) {
-        let more = self.one("|cpu: 2,|io: {every: 100ms, length: 50ms},|deadline: 2s,|cpu: 0.5,");
+        let extra_keys = self.one("|cpu: 2,|io: {every: 100ms, length: 50ms},|deadline: 2s,|cpu: 0.5,");
         line!(
             self.workload,
-            "  - {{class: plain, {more} arrivals: {{poisson: {{rate: 3}}}}, service: {{exponential: {{mean: 400ms}}}}, end: {ARRIVALS}s}}"
+            "  - {{class: plain, {extra_keys} arrivals: {{poisson: {{rate: 3}}}}, service: {{exponential: {{mean: 400ms}}}}, end: {ARRIVALS}s}}"
         );
         let (rate, end) = if self.has("20,000 tasks a second", 40) {
             (20_000, 2_300)
@@ -146,7 +146,7 @@ impl Draw {
         }
     }
 
-    /// Containers fill whole workers for a while, and leave room for every task in the end.
+    /// Adds containers that fill whole workers for a while, but finally leave enough capacity for every task.
     fn containers(&mut self) {
         // A read goes only to the holders of its shard, so the last container must not fill one.
         let cpus = if self.features.contains(&"shards") { "1" } else { "1|2" };
@@ -215,67 +215,67 @@ impl Draw {
             line!(self.sections, "faults: {{random: {}, until: 10s}}", self.one(SWARMS));
         } else if controls > 0 && self.has("an outage", 2) {
             self.calm = self.calm.max(if self.has("an outage of a minute", 4) { 62 } else { 12 });
-            let (begins, ends) =
+            let (fault, repair) =
                 [("crash", "restart"), ("pause", "resume"), ("fill_disk", "free_disk"), ("isolate", "heal")]
                     [self.rng.below(4) as usize];
             let first = self.rng.below(controls);
-            for node in (0..=controls / 2).map(|place| format!("n{}", (first + place) % controls + 1)) {
-                let mended = if ends == "heal" { "all" } else { &node };
-                line!(self.script, "  - {{at: 2s, {begins}: {node}}}\n  - {{at: {}s, {ends}: {mended}}}", self.calm);
+            for node in (0..=controls / 2).map(|offset| format!("n{}", (first + offset) % controls + 1)) {
+                let repair_target = if repair == "heal" { "all" } else { &node };
+                line!(self.script, "  - {{at: 2s, {fault}: {node}}}\n  - {{at: {}s, {repair}: {repair_target}}}", self.calm);
             }
         }
     }
 
-    fn of(seed: u64) -> (Scenario, Self) {
+    /*>>from_seed*/ fn of(seed: u64) -> (Scenario, Self) {
         let mut rng = Rng::stream(seed, NAME);
         let [workload, script, policies, sections] = [const { String::new() }; 4];
-        let is_late = rng.below(2) == 0;
-        let calm = ARRIVALS + 2;
+        let is_late_binding = rng.below(2) == 0;
+        let faults_end = ARRIVALS + 2;
         let features = Vec::new();
         let exemptions = Vec::new();
-        let mut draw = Self { rng, is_late, workload, script, policies, sections, calm, features, exemptions };
-        let controls = draw.control();
-        draw.policies();
-        draw.workload();
-        if !is_late && draw.has("shards", 4) {
-            draw.shards();
+        let mut builder = Self { rng, is_late: is_late_binding, workload, script, policies, sections, calm: faults_end, features, exemptions };
+        let controls = builder.control();
+        builder.policies();
+        builder.workload();
+        if !is_late_binding && builder.has("shards", 4) {
+            builder.shards();
         }
-        if draw.has("containers", 2) {
-            draw.containers();
+        if builder.has("containers", 2) {
+            builder.containers();
         }
-        if is_late && draw.has("gangs", 2) {
-            draw.gangs();
+        if is_late_binding && builder.has("gangs", 2) {
+            builder.gangs();
         }
-        draw.faults(controls);
-        let network = draw.one(NETWORKS);
-        let Self { workload, script, policies, sections, calm, .. } = &draw;
+        builder.faults(controls);
+        let network = builder.one(NETWORKS);
+        let Self { workload, script, policies, sections, calm: faults_end, .. } = &builder;
         let script = if script.is_empty() { String::new() } else { format!("script:\n{script}") };
         let text = format!(
             "version: 1\nseed: {seed}\nuntil: {}s\nnodes: [{{count: 4, cpu: 2}}]\nnetwork: {{{network} bandwidth: 100}}\n\
              workload:\n{workload}policies:\n{policies}{sections}{script}",
-            calm + DRAIN
+            faults_end + DRAIN
         );
         match Scenario::parse(&text) {
-            Ok(scenario) => (scenario, draw),
-            // Not every placement rule goes with every queue, nor every source with clients.
+            Ok(scenario) => (scenario, builder),
+            // Retry with another seed: some placement rules are incompatible with some queues, and some sources with clients.
             Err(_) if seed < 1 << 40 => Self::of(seed + (1 << 32)),
             Err(error) => panic!("{error}\n{text}"),
         }
     }
 }
 
-/// The scenario of a seed.
+/// Returns the scenario for `seed`.
 pub fn scenario(seed: u64) -> Scenario {
     Draw::of(seed).0
 }
 
-/// What happened in a seed, or what is wrong with it.
+/// Runs `seed` and returns the coverage goals it reached, or a description of the failure.
 fn run(seed: u64) -> Result<Vec<&'static str>, String> {
-    let (scenario, Draw { calm, features, exemptions, .. }) = Draw::of(seed);
+    let (scenario, Draw { calm: faults_end, features, exemptions, .. }) = Draw::of(seed);
     let mut world = world(&scenario);
     let mut stuck_for = 0;
     loop {
-        let until = (world.now() + Duration::SECOND).max(Time(calm * 1_000_000));
+        let until = (world.now() + Duration::SECOND).max(Time(faults_end * 1_000_000));
         if !world.run_some(until, STEPS_MAX - world.steps(), &mut ()) {
             return Err(format!("{STEPS_MAX} steps until {}", world.now()));
         }
@@ -304,6 +304,6 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
 }
 
 /// Runs these seeds on all cores.
-pub fn run_all(seeds: Range<u64>, done: impl Fn() + Sync) -> Report {
-    report(seeds, &SOMETIMES, run, done)
+pub fn run_all(seeds: Range<u64>, on_seed_done: impl Fn() + Sync) -> Report {
+    report(seeds, &SOMETIMES, run, on_seed_done)
 }

@@ -13,12 +13,12 @@ use switchyard::scenario::Scenario;
 use switchyard::trace::{Candidate, Event, EventKind, Incident, Sink};
 use switchyard::view::HealingFigures;
 
-/// What `soak` calls it.
+/// The suite's name on the `soak` command line.
 pub const NAME: &str = "resilience";
 
 const DEADLINE: Duration = Duration::from_millis(1_500);
-/// By then all requests have begun, and all faults are mended.
-const CALM: Time = Time(10_000_000);
+/// The time by which all requests have begun and all faults are repaired.
+/*>>FAULTS_END*/ const CALM: Time = Time(10_000_000);
 
 const RETRIES: &str = "none|fixed|exponential|full_jitter|equal_jitter|decorrelated_jitter|{hedge: {attempts: 3}}";
 const BUDGETS: &str = "{finagle_budget: {reserve: 0.3}}|grpc_budget|{envoy_budget: {minimum: 1}}";
@@ -33,31 +33,31 @@ const SHEDDERS: &str =
 const DETECTORS: &str = "{fixed_timeout: {heartbeat: 200ms, timeout: 1s}}|{phi_accrual: {heartbeat: 200ms, pause: 0}}\
     |{chen: {heartbeat: 200ms}}|{swim: {period: 300ms, suspicion: 2}}|{gossip: {period: 150ms, fail: 2s}}";
 
-/// The scenario of a seed.
+/// Returns the scenario for `seed`.
 pub fn scenario(seed: u64) -> Scenario {
     let mut rng = Rng::stream(seed, NAME);
     let protocol = Trial::all().nth(rng.below(2 * Trial::all().count() as u64) as usize);
     let control = protocol.map_or("none".to_owned(), |trial| trial.control(&[("nodes", "3"), ("disk", "true")]));
-    let mut one = |choices: &'static str| {
+    let mut pick = |choices: &'static str| {
         let choices: Vec<_> = choices.split('|').collect();
         choices[rng.below(choices.len() as u64) as usize]
     };
-    let [retry, other_retry, detect, other_detect] = [RETRIES, RETRIES, DETECTORS, DETECTORS].map(&mut one);
-    let [guard, other_guard] = [(); 2].map(|()| [BUDGETS, BREAKERS, LIMITS].map(&mut one).join(", "));
-    let admit = [RATES, SHEDDERS].map(&mut one).join(", ");
-    let [propagate, cancel, fast] = ["true|false"; 3].map(&mut one);
-    let queue = one("fcfs|lifo|srtf|{round_robin: {quantum: 30ms}}|processor_sharing");
-    let network = one("{}|{latency: {exponential: {mean: 5ms}}}|{latency: {fixed: 5ms}, loss: 0.02}");
-    let binding = one("early|late");
-    let standby = one("|{warm: {takeover: 300ms}}|active_active");
-    let (own, spares) = match standby {
+    let [retry, other_retry, detect, other_detect] = [RETRIES, RETRIES, DETECTORS, DETECTORS].map(&mut pick);
+    let [guard, other_guard] = [(); 2].map(|()| [BUDGETS, BREAKERS, LIMITS].map(&mut pick).join(", "));
+    let admit = [RATES, SHEDDERS].map(&mut pick).join(", ");
+    let [propagate, cancel, fast] = ["true|false"; 3].map(&mut pick);
+    let queue = pick("fcfs|lifo|srtf|{round_robin: {quantum: 30ms}}|processor_sharing");
+    let network = pick("{}|{latency: {exponential: {mean: 5ms}}}|{latency: {fixed: 5ms}, loss: 0.02}");
+    let binding = pick("early|late");
+    let standby = pick("|{warm: {takeover: 300ms}}|active_active");
+    let (db_nodes, spares) = match standby {
         "" => (if binding == "early" { "w3, w4" } else { "" }, String::new()),
         _ => (
             "",
             format!("  standby: {standby}\nredundancy: {{needed: 4, mttf: 40s, repair: 500ms, common_cause: 0.1}}"),
         ),
     };
-    let mend: String =
+    let repairs: String =
         (1..=5).map(|node| format!("  - {{at: 9s, restart: w{node}}}\n  - {{at: 9s, uncordon: w{node}}}\n")).collect();
     let text = format!(
         "version: 1
@@ -68,7 +68,7 @@ nodes: [{{count: 5}}]
 workload:
   - {{class: web, arrivals: {{poisson: {{rate: 6}}}}, service: {{exponential: {{mean: 100ms}}}}, end: 8s, clients: 2, calls: db}}
   - {{class: users, think: {{exponential: {{mean: 1s}}}}, service: {{fixed: 300ms}}, end: 8s, clients: 3, priority: 1, poison: 0.02}}
-  - {{class: db, service: {{exponential: {{mean: 80ms}}}}, nodes: [{own}]}}
+  - {{class: db, service: {{exponential: {{mean: 80ms}}}}, nodes: [{db_nodes}]}}
 policies:
   binding: {binding}
   queue: {queue}
@@ -98,18 +98,18 @@ script:
   - {{at: 4s, set_retry: {other_retry}}}
   - {{at: 5s, cancel: web}}
   - {{at: 6s, set_detect: {other_detect}}}
-{mend}"
+{repairs}"
     );
     Scenario::parse(&text).expect("the scenario reads")
 }
 
-/// Keeps books of its own from the events.
+/// An event sink that independently tracks open tasks and requests, and records the first inconsistency.
 #[derive(Default)]
-struct Books {
+/*>>Auditor*/ struct Books {
     tasks: BTreeSet<TaskId>,
     requests: BTreeMap<RequestId, Time>,
-    wrong: Option<String>,
-    happened: BTreeSet<&'static str>,
+    /*>>error*/ wrong: Option<String>,
+    /*>>goals_reached*/ happened: BTreeSet<&'static str>,
 }
 
 impl Sink for Books {
@@ -117,7 +117,7 @@ impl Sink for Books {
         if let Some(Incident::RequestFailed { reason, .. }) = event.kind.incident() {
             self.happened.insert(Failure::ALL[reason as usize].1);
         }
-        let right = match (&event.kind, event.kind.incident()) {
+        let is_consistent = match (&event.kind, event.kind.incident()) {
             (EventKind::TaskArrived { task, .. }, _) => self.tasks.insert(*task),
             (EventKind::TaskCompleted { task, .. } | EventKind::TaskRejected { task, .. }, _) => {
                 self.tasks.remove(task)
@@ -130,7 +130,7 @@ impl Sink for Books {
             }
             _ => true,
         };
-        if !right {
+        if !is_consistent {
             self.wrong.get_or_insert_with(|| format!("{event:?}"));
         }
     }
@@ -138,33 +138,33 @@ impl Sink for Books {
 
 fn run(seed: u64) -> Books {
     let mut world = world(&scenario(seed));
-    let mut books = Books::default();
-    world.run(CALM, &mut books);
+    let mut auditor = Books::default();
+    world.run(CALM, &mut auditor);
     loop {
         let view = world.metrics().resilience.expect("the scenario has it");
-        let open = (&books.tasks, &books.requests, view.clients.unwrap_or_default().abandoned);
+        let open = (&auditor.tasks, &auditor.requests, view.clients.unwrap_or_default().abandoned);
         if open.0.is_empty() && open.1.is_empty() && open.2.is_empty() {
-            books.happened.extend(view.healing.unwrap_or_default().named().iter().filter(|it| it.1 > 0).map(|it| it.0));
-            return books;
+            auditor.happened.extend(view.healing.unwrap_or_default().named().iter().filter(|(_, count)| *count > 0).map(|(name, _)| *name));
+            return auditor;
         }
         if world.now() == world.until() {
             return Books {
                 wrong: Some(format!("open tasks, requests and attempts without a reply: {open:?}")),
-                ..books
+                ..auditor
             };
         }
-        world.run(world.now() + Duration::SECOND, &mut books);
+        world.run(world.now() + Duration::SECOND, &mut auditor);
     }
 }
 
 /// Runs these seeds on all cores. Every reason of a failure and every remedy has to occur in some.
-pub fn run_all(seeds: Range<u64>, done: impl Fn() + Sync) -> Report {
-    let sometimes = Failure::ALL.map(|it| (it.1, 0)).into_iter().chain(HealingFigures::default().named());
-    let mut report = Report { bad: Vec::new(), happened: sometimes.collect() };
-    for (seed, books) in each_seed(seeds, run, done) {
-        let books = books.unwrap_or_else(|| Books { wrong: Some("a panic".to_owned()), ..Books::default() });
-        books.happened.iter().for_each(|what| *report.happened.entry(what).or_default() += 1);
-        report.bad.extend(books.wrong.map(|wrong| format!("seed {seed}: {wrong}")));
+pub fn run_all(seeds: Range<u64>, on_seed_done: impl Fn() + Sync) -> Report {
+    let goals = Failure::ALL.map(|(_, name)| (name, 0)).into_iter().chain(HealingFigures::default().named());
+    let mut report = Report { bad: Vec::new(), happened: goals.collect() };
+    for (seed, auditor) in each_seed(seeds, run, on_seed_done) {
+        let auditor = auditor.unwrap_or_else(|| Books { wrong: Some("a panic".to_owned()), ..Books::default() });
+        auditor.happened.iter().for_each(|goal| *report.happened.entry(goal).or_default() += 1);
+        report.bad.extend(auditor.wrong.map(|error| format!("seed {seed}: {error}")));
     }
     report
 }

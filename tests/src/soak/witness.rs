@@ -4,81 +4,87 @@ use switchyard::consensus::raft::{self, FollowReason, VoteRule, Why};
 use switchyard::consensus::{Reason as _, profile};
 use switchyard::trace::{Candidate, Event, EventKind, Sink};
 
-const SCHEDULER: [&str; 3] = [
-    "an order of a deposed leader refused by a worker",
-    "a report of an outdated attempt refused",
-    "a new leader taking over tasks that are not done",
-];
+const STALE_ORDER_REFUSED: &str = "an order of a deposed leader refused by a worker";
+const STALE_REPORT_REFUSED: &str = "a report of an outdated attempt refused";
+const OPEN_TASKS_TAKEN_OVER: &str = "a new leader taking over tasks that are not done";
+const SCHEDULER: [&str; 3] = [STALE_ORDER_REFUSED, STALE_REPORT_REFUSED, OPEN_TASKS_TAKEN_OVER];
 
-const RAFT: [&str; 9] = [
-    "a split vote",
-    "a log cut back",
-    "a snapshot installed",
-    "an entry of an earlier term not committed by counting",
-    "a vote refused for a log that is behind",
-    "a leader without a quorum stepping down",
-    "a leader overtaken by a higher term",
-    "a leader elected in a joint configuration",
-    "a change of the members taken back",
-];
+const SPLIT_VOTE: &str = "a split vote";
+const LOG_TRUNCATED: &str = "a log cut back";
+const SNAPSHOT_INSTALLED: &str = "a snapshot installed";
+const COMMIT_HELD_BACK: &str = "an entry of an earlier term not committed by counting";
+const VOTE_REFUSED: &str = "a vote refused for a log that is behind";
+const QUORUM_LOST: &str = "a leader without a quorum stepping down";
+const HIGHER_TERM_SEEN: &str = "a leader overtaken by a higher term";
+const JOINT_ELECTION: &str = "a leader elected in a joint configuration";
+const MEMBERSHIP_REVERTED: &str = "a change of the members taken back";
+const RAFT: [&str; 9] = [SPLIT_VOTE, LOG_TRUNCATED, SNAPSHOT_INSTALLED, COMMIT_HELD_BACK, VOTE_REFUSED, QUORUM_LOST, HIGHER_TERM_SEEN, JOINT_ELECTION, MEMBERSHIP_REVERTED];
 
-pub(super) fn sometimes(protocol: &str) -> impl Iterator<Item = &'static str> {
+/*>>coverage_goals*/ pub(super) fn sometimes(protocol: &str) -> impl Iterator<Item = &'static str> {
     let reasons = profile(protocol).into_iter().flat_map(|profile| profile.reasons).map(|(key, _)| *key);
     SCHEDULER.into_iter().chain(reasons).chain(RAFT.into_iter().filter(move |_| protocol == raft::ENTRY.key))
 }
 
 #[derive(Default)]
-pub(super) struct Witness {
-    pub happened: Vec<&'static str>,
-    /// Whether the members that were taken last are joint.
+/*>>CoverageTracker*/ pub(super) struct Witness {
+    /*>>goals_reached*/ pub happened: Vec<&'static str>,
+    /// Whether the most recently adopted membership is a joint configuration.
     joint: bool,
-    /// The last term with a campaign, how many candidates it had, and whether one of them won.
-    campaign: (u64, u32, bool),
+    /// The latest election.
+    campaign: Campaign,
+}
+
+/// The election of one term.
+#[derive(Default)]
+struct Campaign {
+term: u64,
+candidates: u32,
+won: bool,
 }
 
 impl Sink for Witness {
     fn emit(&mut self, event: Event, _candidates: &[Candidate]) {
-        let what = match &event.kind {
-            EventKind::OrderRefused { .. } => Some(SCHEDULER[0]),
-            EventKind::Fenced { .. } => Some(SCHEDULER[1]),
-            EventKind::TookOffice { open: 1.., .. } => Some(SCHEDULER[2]),
+        let goal = match &event.kind {
+            EventKind::OrderRefused { .. } => Some(STALE_ORDER_REFUSED),
+            EventKind::Fenced { .. } => Some(STALE_REPORT_REFUSED),
+            EventKind::TookOffice { open: 1.., .. } => Some(OPEN_TASKS_TAKEN_OVER),
             EventKind::Protocol { note } => Some(note.key()),
-            EventKind::Consensus { note } => self.place_of(note).map(|place| RAFT[place]),
+            EventKind::Consensus { note } => self.place_of(note),
             _ => None,
         };
-        if let Some(what) = what.filter(|what| !self.happened.contains(what)) {
-            self.happened.push(what);
+        if let Some(goal) = goal.filter(|goal| !self.happened.contains(goal)) {
+            self.happened.push(goal);
         }
     }
 }
 
 impl Witness {
-    /// Which of [`RAFT`] a decision shows.
-    fn place_of(&mut self, why: &Why) -> Option<usize> {
-        match *why {
-            Why::BecameCandidate { term, .. } if term.0 > self.campaign.0 => {
-                let (_, candidates, won) = std::mem::replace(&mut self.campaign, (term.0, 1, false));
-                (candidates > 1 && !won).then_some(0)
+    /// Updates the election state and returns the goal in [`RAFT`] that `decision` reaches, if any.
+    /*>>raft_goal*/ fn place_of(&mut self, decision: &Why) -> Option<&'static str> {
+        match *decision {
+            Why::BecameCandidate { term, .. } if term.0 > self.campaign.term => {
+                let Campaign { candidates, won, .. } = std::mem::replace(&mut self.campaign, Campaign { term: term.0, candidates: 1, won: false });
+                (candidates > 1 && !won).then_some(SPLIT_VOTE)
             }
             Why::BecameCandidate { term, .. } => {
-                self.campaign.1 += u32::from(term.0 == self.campaign.0);
+                self.campaign.candidates += u32::from(term.0 == self.campaign.term);
                 None
             }
             Why::BecameLeader { term, .. } => {
-                self.campaign.2 |= self.campaign.0 == term.0;
-                self.joint.then_some(7)
+                self.campaign.won |= self.campaign.term == term.0;
+                self.joint.then_some(JOINT_ELECTION)
             }
             Why::MembershipTaken { membership, .. } => {
                 self.joint = membership.is_joint();
                 None
             }
-            Why::AppendAccepted { cut_after: Some(_), .. } => Some(1),
-            Why::SnapshotInstalled { .. } => Some(2),
-            Why::CommitHeldBack { .. } => Some(3),
-            Why::Voted { rule: VoteRule::LogBehind, .. } => Some(4),
-            Why::BecameFollower { reason: FollowReason::QuorumSilent, .. } => Some(5),
-            Why::BecameFollower { reason: FollowReason::HigherTerm, .. } => Some(6),
-            Why::MembershipReverted { .. } => Some(8),
+            Why::AppendAccepted { cut_after: Some(_), .. } => Some(LOG_TRUNCATED),
+            Why::SnapshotInstalled { .. } => Some(SNAPSHOT_INSTALLED),
+            Why::CommitHeldBack { .. } => Some(COMMIT_HELD_BACK),
+            Why::Voted { rule: VoteRule::LogBehind, .. } => Some(VOTE_REFUSED),
+            Why::BecameFollower { reason: FollowReason::QuorumSilent, .. } => Some(QUORUM_LOST),
+            Why::BecameFollower { reason: FollowReason::HigherTerm, .. } => Some(HIGHER_TERM_SEEN),
+            Why::MembershipReverted { .. } => Some(MEMBERSHIP_REVERTED),
             _ => None,
         }
     }

@@ -1,4 +1,4 @@
-//! A slow line before a server. The browser's own throttling would leave its service worker out.
+//! A TCP proxy that simulates a slow network link. The browser's own throttling would not apply to its service worker.
 
 use anyhow::Result;
 use std::io::{self, Read as _, Write as _};
@@ -7,54 +7,54 @@ use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// So much of one answer is sent before another has its turn.
+/// The number of bytes of one response that are sent before another connection gets a turn.
 const PACKET: usize = 4_096;
 
-/// What all connections share.
+/// A network link whose bandwidth all connections share.
 #[derive(Clone, Copy)]
-pub struct Line {
+/*>>SlowLink*/ pub struct Line {
     pub megabits: f64,
-    /// Passes once for each request, as on a connection that is kept open.
+    /// The delay added once per request, as on a keep-alive connection.
     pub round_trip: Duration,
 }
 
 impl Line {
-    /// Listens until the program ends, and returns the address.
-    pub fn before(self, server: SocketAddr) -> Result<String> {
+    /// Starts a proxy for `server` that runs until the program ends, and returns its URL.
+    /*>>start_proxy*/ pub fn before(self, server: SocketAddr) -> Result<String> {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
         let address = format!("http://{}/", listener.local_addr()?);
-        let free = Arc::new(Mutex::new(Instant::now()));
+        let free_at = Arc::new(Mutex::new(Instant::now()));
         thread::spawn(move || {
             for browser in listener.incoming().flatten() {
-                let free = Arc::clone(&free);
-                thread::spawn(move || self.carry(browser, server, &free));
+                let free_at = Arc::clone(&free_at);
+                thread::spawn(move || self.carry(browser, server, &free_at));
             }
         });
         Ok(address)
     }
 
-    /// `free` is when the line will have sent all that it has taken.
-    fn carry(self, mut browser: TcpStream, server: SocketAddr, free: &Mutex<Instant>) -> io::Result<()> {
+    /// Forwards one connection. `free_at` is the time when the link will have sent all queued data.
+    /*>>forward*/ fn carry(self, mut browser: TcpStream, server: SocketAddr, free_at: &Mutex<Instant>) -> io::Result<()> {
         let mut packet = [0; PACKET];
         let mut server = TcpStream::connect(server)?;
-        let asking = browser.try_clone()?;
-        let asked = server.try_clone()?;
+        let from_browser = browser.try_clone()?;
+        let to_server = server.try_clone()?;
         browser.set_nodelay(true)?;
-        thread::spawn(move || self.carry_requests(asking, asked));
+        thread::spawn(move || self.carry_requests(from_browser, to_server));
         let mut sent = Instant::now();
         while let length @ 1.. = server.read(&mut packet)? {
-            let mut free = free.lock().expect("no holder panics");
-            // From when the last packet was due, so that late wake-ups do not add up.
-            sent = sent.max(*free) + Duration::from_secs_f64(8e-6 * length as f64 / self.megabits);
-            *free = sent;
-            drop(free);
+            let mut free_at = free_at.lock().expect("no holder panics");
+            // Count from the previous packet's due time, so that late wake-ups do not add up.
+            sent = sent.max(*free_at) + Duration::from_secs_f64(8e-6 * length as f64 / self.megabits);
+            *free_at = sent;
+            drop(free_at);
             thread::sleep(sent.saturating_duration_since(Instant::now()));
             browser.write_all(&packet[..length])?;
         }
         browser.shutdown(Shutdown::Both)
     }
 
-    fn carry_requests(self, mut browser: TcpStream, mut server: TcpStream) -> io::Result<()> {
+    /*>>forward_requests*/ fn carry_requests(self, mut browser: TcpStream, mut server: TcpStream) -> io::Result<()> {
         let mut packet = [0; PACKET];
         while let Ok(length @ 1..) = browser.read(&mut packet) {
             thread::sleep(self.round_trip);

@@ -1,11 +1,6 @@
-//! How much script the page needs for a frame, beside plain scripts that paint as many marks; and how long it takes to go
-//! somewhere in an hour with more than a million events, and the memory of that. It is the page that readers get, in a
-//! browser without a graphics card: `cargo xtask bench --only paint` builds it and runs this.
-//! [`load`] times visits over slow lines.
+//! Benchmarks the production web page in a browser without a GPU. It measures the script time per frame against plain JavaScript that paints as many shapes, and the seek time and memory for a simulated hour with more than a million events. [`load`] times visits over slow links. `cargo xtask bench --only paint` builds the page and runs this program.
 //!
-//! The page and the plain script take turns, so that what else the machine does meets both; their ratio is what counts. A
-//! frame of the page is all of it: the simulation, the painter, and ten times a second the panels. Ends with an error when
-//! an aim is missed.
+//! The page and the baseline script alternate, so that other load on the machine affects both, and their ratio is what matters. A frame of the page includes the simulation, the painting and, ten times a second, the panels. The program fails if a target is missed.
 
 mod line;
 mod load;
@@ -22,24 +17,24 @@ use switchyard::session::Session;
 use switchyard_tests::harness::{self, Page, visit};
 use tokio::time::sleep;
 
-/// How often the page and the plain script take turns.
+/// The number of alternations between the page and the baseline script.
 const ROUNDS: usize = 5;
-/// How long a turn is measured, after it has settled.
-const TURN: Duration = Duration::from_millis(2_500);
+/// The length of one measurement, which starts after `SETTLE`.
+/*>>MEASUREMENT_TIME*/ const TURN: Duration = Duration::from_millis(2_500);
 const SETTLE: Duration = Duration::from_millis(800);
-/// The stage's size in the window that the tests use.
+/// The size of the drawing area in the window that the tests use.
 const STAGE: (u32, u32) = (960, 560);
-/// Script for a frame at most so many times that of plain SVG.
+/// The maximum ratio of the page's script time per frame to that of plain SVG.
 const RATIO_MAX: f64 = 1.3;
-/// Frames a second: 60, but for what a browser drops by itself.
+/// The minimum frame rate: 60 per second, minus the frames that a browser drops anyway.
 const FRAMES_MIN: f64 = 57.0;
-/// Places gone to with each panel.
-const PLACES: usize = 20;
+/// The number of seeks with each panel open.
+/*>>SEEKS*/ const PLACES: usize = 20;
 const SEEK_MS_MAX: f64 = 100.0;
 const MB_MAX: f64 = 200.0;
 
-/// As many workers as asked, each heard of once a second: the messages are on their way for a fifth of that.
-fn crowd(workers: u32) -> Result<Scenario> {
+/// Returns a scenario with `workers` workers. Each sends a heartbeat every second, which is in flight for about a fifth of that time.
+/*>>large_cluster*/ fn crowd(workers: u32) -> Result<Scenario> {
     let rate = workers / 40;
     let text = format!(
         "version: 1
@@ -54,7 +49,7 @@ workload: [{{class: work, arrivals: {{poisson: {{rate: {rate}}}}}, service: {{ex
     Scenario::parse(&text).map_err(|problem| anyhow::anyhow!("{problem}"))
 }
 
-/// An hour of the default scenario.
+/// Returns the default scenario, extended to an hour.
 fn hour() -> Result<Scenario> {
     let mut scenario = builtin::scenario("playground").context("it is built in")?;
     scenario.until = Some(Time(3_600_000_000));
@@ -62,17 +57,17 @@ fn hour() -> Result<Scenario> {
     Ok(scenario)
 }
 
-/// What was measured of frames.
+/// Statistics of the script time per frame, and the frame rate.
 #[derive(Clone, Copy, Debug)]
 struct Frames {
     median_ms: f64,
     p95_ms: f64,
     mean_ms: f64,
-    a_second: f64,
+    /*>>per_second*/ a_second: f64,
 }
 
 impl Frames {
-    fn of(frames: &[(f64, f64)]) -> Result<Self> {
+    /*>>from_samples*/ fn of(frames: &[(f64, f64)]) -> Result<Self> {
         ensure!(frames.len() > 20, "there were {} frames", frames.len());
         let mut script: Vec<_> = frames.iter().map(|frame| frame.1).collect();
         let mean_ms = script.iter().sum::<f64>() / script.len() as f64;
@@ -83,23 +78,23 @@ impl Frames {
     }
 
     fn describe(&self) -> String {
-        let Self { median_ms, p95_ms, mean_ms, a_second } = self;
-        format!("{median_ms:6.2} ms {p95_ms:6.2} ms {mean_ms:6.2} ms {a_second:6.1}")
+        let Self { median_ms, p95_ms, mean_ms, a_second: per_second } = self;
+        format!("{median_ms:6.2} ms {p95_ms:6.2} ms {mean_ms:6.2} ms {per_second:6.1}")
     }
 }
 
-/// The value that this share of all does not exceed.
-fn share_of(values: &mut [f64], share: f64) -> f64 {
+/// Sorts `values` and returns their `q`-quantile.
+/*>>quantile*/ fn share_of(values: &mut [f64], q: f64) -> f64 {
     values.sort_by(f64::total_cmp);
-    values[((values.len() - 1) as f64 * share).round() as usize]
+    values[((values.len() - 1) as f64 * q).round() as usize]
 }
 
 fn median(values: impl Iterator<Item = f64>) -> f64 {
     share_of(&mut values.collect::<Vec<_>>(), 0.5)
 }
 
-/// Notes the frames of a turn. The page is there and moves.
-async fn turn(page: &Page) -> Result<Frames> {
+/// Measures the frames of a page that is already loaded and animating.
+/*>>measure_frames*/ async fn turn(page: &Page) -> Result<Frames> {
     sleep(SETTLE).await;
     page.client.execute("meter.frames = []", vec![]).await?;
     sleep(TURN).await;
@@ -107,23 +102,23 @@ async fn turn(page: &Page) -> Result<Frames> {
     Frames::of(&frames)
 }
 
-/// A turn of the page, at a tenth of the real speed: who looks at single messages slows them down.
-async fn ours(page: &Page, fragment: &str) -> Result<Frames> {
+/// Measures the real page at a tenth of real time, as a user who watches single messages would run it.
+/*>>measure_page*/ async fn ours(page: &Page, fragment: &str) -> Result<Frames> {
     page.open(fragment).await?;
     page.set_speed("-", "1/10×").await?;
     page.play(true).await?;
     turn(page).await
 }
 
-/// A turn of the plain script.
-async fn plain(page: &Page, kind: &str, nodes: u32, messages: usize) -> Result<Frames> {
+/// Measures the baseline script.
+/*>>measure_baseline*/ async fn plain(page: &Page, kind: &str, nodes: u32, messages: usize) -> Result<Frames> {
     page.client.goto("about:blank").await?;
     let arguments = vec![json!(kind), json!(nodes), json!(messages), json!(STAGE.0), json!(STAGE.1)];
     page.client.execute(include_str!("plain.js"), arguments).await?;
     turn(page).await
 }
 
-/// Both in turns; true when the aim was met.
+/// Measures the page and the baseline alternately, and returns whether the target is met.
 async fn side_by_side(page: &Page, kind: &str, workers: u32) -> Result<bool> {
     let at = Time(5_000_000);
     let scenario = crowd(workers)?;
@@ -140,32 +135,33 @@ async fn side_by_side(page: &Page, kind: &str, workers: u32) -> Result<bool> {
         rounds.push(pair);
     }
     let ratios: Vec<_> = rounds.iter().map(|(ours, plain)| ours.median_ms / plain.median_ms.max(0.05)).collect();
-    let (least, most) =
-        ratios.iter().fold((f64::MAX, 0.0), |(least, most): (f64, f64), it| (least.min(*it), most.max(*it)));
+    let (min, max) =
+        ratios.iter().fold((f64::MAX, 0.0), |(min, max): (f64, f64), ratio| (min.min(*ratio), max.max(*ratio)));
     let ratio = median(ratios.into_iter());
-    let held = median(rounds.iter().map(|round| round.0.a_second));
+    let frame_rate = median(rounds.iter().map(|round| round.0.a_second));
     println!(
-        "  the page over plain JS {kind}: {ratio:.2} ({least:.2} to {most:.2}); it holds {held:.1} frames a second"
+        "  the page over plain JS {kind}: {ratio:.2} ({min:.2} to {max:.2}); it holds {frame_rate:.1} frames a second"
     );
     Ok(match kind {
         "svg" => aim(ratio <= RATIO_MAX, &format!("at most {RATIO_MAX} times plain SVG")),
-        _ => aim(held >= FRAMES_MIN, "60 frames a second"),
+        _ => aim(frame_rate >= FRAMES_MIN, "60 frames a second"),
     })
 }
 
-fn aim(met: bool, what: &str) -> bool {
-    println!("  aim: {what}: {}", if met { "met" } else { "MISSED" });
+/*>>report_target*/ fn aim(met: bool, label: &str) -> bool {
+    println!("  aim: {label}: {}", if met { "met" } else { "MISSED" });
     met
 }
 
 #[derive(Deserialize)]
 struct Seek {
     script: f64,
+    /// The total time from the press on the timeline to the painted frame, in milliseconds.
     whole: f64,
     moved: bool,
 }
 
-/// Goes to places of an hour, with each panel; true when the aims were met.
+/// Seeks within an hour-long run with each panel open, and returns whether the targets are met.
 async fn seeking(page: &Page) -> Result<bool> {
     let scenario = hour()?;
     let end = Time(3_599_000_000);
@@ -179,23 +175,23 @@ async fn seeking(page: &Page) -> Result<bool> {
         )
         .await?;
     let mut worst = 0.0_f64;
-    let mut place = 0.5_f64;
+    let mut position = 0.5_f64;
     for tab in tabs.iter().filter(|tab| tab.starts_with("tab-")) {
         page.click(tab).await?;
         sleep(Duration::from_millis(300)).await;
-        let mut whole = Vec::new();
+        let mut totals = Vec::new();
         let mut script = Vec::new();
         for _ in 0..PLACES {
-            // The golden ratio goes everywhere, near and far.
-            place = (place + 0.618_034) % 1.0;
-            let answer = page.client.execute_async(include_str!("seek.js"), vec![json!(place)]).await?;
+            // Golden-ratio steps cover the timeline evenly.
+            position = (position + 0.618_034) % 1.0;
+            let answer = page.client.execute_async(include_str!("seek.js"), vec![json!(position)]).await?;
             let seek: Seek = serde_json::from_value(answer)?;
-            ensure!(seek.moved, "the page did not go to {place}");
-            whole.push(seek.whole);
+            ensure!(seek.moved, "the page did not go to {position}");
+            totals.push(seek.whole);
             script.push(seek.script);
         }
-        let [median, p95, longest] = [0.5, 0.95, 1.0].map(|share| share_of(&mut whole, share));
-        let [script, script_p95] = [0.5, 0.95].map(|share| share_of(&mut script, share));
+        let [median, p95, longest] = [0.5, 0.95, 1.0].map(|q| share_of(&mut totals, q));
+        let [script, script_p95] = [0.5, 0.95].map(|q| share_of(&mut script, q));
         let name = tab.trim_start_matches("tab-");
         println!("  {name:10} {median:6.1} ms {p95:6.1} ms {longest:6.1} ms   {script:6.1} ms {script_p95:6.1} ms");
         worst = worst.max(p95);

@@ -1,4 +1,4 @@
-//! A combination of features, in parts that a law can replace.
+//! A random combination of scenario features, kept as separate fields so that a test can override each.
 
 use crate::soak::{any_policy, one_of};
 use switchyard::balance::Balance;
@@ -19,25 +19,25 @@ const CONTAINER_FAULTS: &str = "||stop: 1s,|budget: {min_available: 1},|fails: {
     |fails: {after: {fixed: 3s}, how: hang, times: 1}, liveness: {interval: 1s},";
 
 #[derive(Clone)]
-pub struct Draw {
+/*>>Setup*/ pub struct Draw {
     pub seed: u64,
-    /// In seconds, as all times here.
+    /// The end of the run. All times in this module are in seconds.
     pub until: f64,
     pub nodes: u64,
     pub cpu: f64,
     pub speed: f64,
-    /// The class `main`, in so many sources that take its tasks in turn.
+    /// The tasks of the class `main`, which are distributed round-robin over `sources` workload sources.
     pub tasks: Vec<Task>,
     pub sources: usize,
-    pub width: f64,
+    /*>>task_cpu*/ pub width: f64,
     /// Work between two I/Os, and the length of one.
     pub io: Option<[f64; 2]>,
     pub deadline: Option<f64>,
     pub service: Option<Service>,
-    pub is_late: bool,
+    /*>>is_late_binding*/ pub is_late: bool,
     pub queue: &'static str,
     pub balance: &'static str,
-    // The rest are entries of lists and mappings, each with its comma.
+    // The remaining fields are YAML fragments: entries of lists and mappings, with their separating commas.
     pub clients: &'static str,
     pub admission: &'static str,
     pub detect: &'static str,
@@ -126,7 +126,7 @@ impl Draw {
         }
     }
 
-    /// `w1, w2`.
+    /// Returns the node names, such as `w1, w2`.
     pub fn node_names(&self) -> String {
         (1..=self.nodes).map(|node| format!("w{node}")).collect::<Vec<_>>().join(", ")
     }

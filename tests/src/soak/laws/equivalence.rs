@@ -1,4 +1,4 @@
-//! Equivalence: two ways to say the same give the same result, task by task.
+//! Equivalence laws: two scenarios that describe the same system must give the same result for every task.
 
 use super::draw::{Draw, MILD_FAULTS, Service};
 use super::record::Record;
@@ -17,19 +17,19 @@ pub const LAWS: [Law<Draw>; 5] = [
 const OTHER_NODES: &str = "{name: x, count: 2}";
 const OTHER_TIER: &str =
     "{class: other, nodes: [x1, x2], arrivals: {poisson: {rate: 7}}, service: {fixed: 400ms}, limit: 40, key: k1}";
-const OF_CLASS: [&str; 5] = [
+/*>>CLASS_METRICS*/ const OF_CLASS: [&str; 5] = [
     "classes.main.wait.mean",
     "classes.main.max_lateness",
     "layers.main.requests",
     "layers.main.failed",
     "layers.main.amplification",
 ];
-const OF_RUN: [&str; 6] =
+/*>>RUN_METRICS*/ const OF_RUN: [&str; 6] =
     ["mean_waiting", "missed", "tally.moved", "tally.preempted", "clients.outage", "clients.success"];
 
-/// The class `main` fares the same in both, and so do these metrics.
-fn same(draws: [Draw; 2], metrics: &[&str]) -> Verdict {
-    let [a, b] = draws.map(|draw| draw.run());
+/// Checks that the tasks of the class `main`, its metrics and `metrics` are equal in both setups.
+/*>>check_equivalent*/ fn same(setups: [Draw; 2], metrics: &[&str]) -> Verdict {
+    let [a, b] = setups.map(|setup| setup.run());
     let main = |record: &Record| record.events.tasks.iter().filter(|task| task.is_main).cloned().collect::<Vec<_>>();
     if let Some((a, b)) = main(&a).iter().zip(main(&b)).find(|(a, b)| *a != b) {
         return Err(format!("{a:?} becomes {b:?}"));
@@ -41,41 +41,41 @@ fn same(draws: [Draw; 2], metrics: &[&str]) -> Verdict {
     Ok(true)
 }
 
-/// With early binding on plain nodes, and without what tiers share: the log, and the faults that move containers.
-fn plain(draw: &Draw) -> Draw {
-    let script = if MILD_FAULTS.contains(&draw.script) { draw.script.clone() } else { String::new() };
-    let sections = if draw.sections.contains("control") { "" } else { draw.sections };
-    Draw { service: None, is_late: false, detect: "", script, sections, ..draw.clone() }
+/// Returns `setup` with early binding on plain nodes, and without what tiers would share: the replicated log, and the faults that move containers.
+fn plain(setup: &Draw) -> Draw {
+    let script = if MILD_FAULTS.contains(&setup.script) { setup.script.clone() } else { String::new() };
+    let sections = if setup.sections.contains("control") { "" } else { setup.sections };
+    Draw { service: None, is_late: false, detect: "", script, sections, ..setup.clone() }
 }
 
-/// The same with a replica that fills each node.
-fn served(draw: &Draw) -> Draw {
-    let keys = format!("placed_on: [{}]", draw.node_names());
-    let service = Service { replicas: draw.nodes, max: draw.nodes, request: draw.cpu, limit: None, start: 0.0, keys };
-    Draw { service: Some(service), ..plain(draw) }
+/// Returns `plain(setup)` with a service that fills each node with one replica.
+fn served(setup: &Draw) -> Draw {
+    let keys = format!("placed_on: [{}]", setup.node_names());
+    let service = Service { replicas: setup.nodes, max: setup.nodes, request: setup.cpu, limit: None, start: 0.0, keys };
+    Draw { service: Some(service), ..plain(setup) }
 }
 
-fn service(draw: &Draw) -> Verdict {
-    same([plain(draw), served(draw)], &OF_RUN)
+fn service(setup: &Draw) -> Verdict {
+    same([plain(setup), served(setup)], &OF_RUN)
 }
 
-fn beside_other_tier(alone: Draw) -> Verdict {
+/*>>check_unaffected_by_other_tier*/ fn beside_other_tier(alone: Draw) -> Verdict {
     same([alone.clone(), Draw { more_nodes: OTHER_NODES, more_sources: OTHER_TIER, ..alone }], &[])
 }
 
-fn unrelated_tier(draw: &Draw) -> Verdict {
-    beside_other_tier(Draw { source_keys: format!("nodes: [{}],", draw.node_names()), ..plain(draw) })
+fn unrelated_tier(setup: &Draw) -> Verdict {
+    beside_other_tier(Draw { source_keys: format!("nodes: [{}],", setup.node_names()), ..plain(setup) })
 }
 
-fn unrelated_service(draw: &Draw) -> Verdict {
-    beside_other_tier(Draw { source_keys: "clients: 1,".to_owned(), ..served(draw) })
+fn unrelated_service(setup: &Draw) -> Verdict {
+    beside_other_tier(Draw { source_keys: "clients: 1,".to_owned(), ..served(setup) })
 }
 
-fn split_source(draw: &Draw) -> Verdict {
-    same([draw.clone(), Draw { sources: 2, ..draw.clone() }], &OF_RUN)
+fn split_source(setup: &Draw) -> Verdict {
+    same([setup.clone(), Draw { sources: 2, ..setup.clone() }], &OF_RUN)
 }
 
-fn solve(draw: &Draw) -> Verdict {
+fn solve(setup: &Draw) -> Verdict {
     let policies = [
         ("fcfs", "fcfs", json!({})),
         ("sjf", "sjf", json!({})),
@@ -89,16 +89,16 @@ fn solve(draw: &Draw) -> Verdict {
             json!({"quantum": 0.25, "context_switch": 0.05}),
         ),
     ];
-    let (queue, policy, params) = &policies[draw.seed as usize % policies.len()];
-    let jobs = draw.tasks.iter().enumerate();
+    let (queue, policy, params) = &policies[setup.seed as usize % policies.len()];
+    let jobs = setup.tasks.iter().enumerate();
     let jobs =
-        jobs.map(|(id, it)| json!({"id": id, "arrival": it.arrival, "length": it.work, "priority": it.priority}));
+        jobs.map(|(id, task)| json!({"id": id, "arrival": task.arrival, "length": task.work, "priority": task.priority}));
     let case = json!({"policy": policy, "params": params, "jobs": jobs.collect::<Vec<_>>()});
     let answers = switchyard::solve::solve(&json!({"kind": "cpu_sched/cases", "cases": [case]}).to_string()).text;
     let answers: Value = serde_json::from_str(&answers).map_err(|error| error.to_string())?;
-    let one =
-        Draw { nodes: 1, cpu: 1.0, speed: 1.0, width: 1.0, until: 1e3, io: None, is_late: draw.is_late, ..plain(draw) };
-    let view = Draw { queue, clients: "", admission: "", sections: "", script: String::new(), ..one }.run().view;
+    let single_node =
+        Draw { nodes: 1, cpu: 1.0, speed: 1.0, width: 1.0, until: 1e3, io: None, is_late: setup.is_late, ..plain(setup) };
+    let view = Draw { queue, clients: "", admission: "", sections: "", script: String::new(), ..single_node }.run().view;
     for name in ["response", "wait", "turnaround"] {
         let pair = figure(&view, &format!("all.{name}.mean")).zip(answers[0]["avg"][name].as_f64());
         pair.map_or(Err(format!("no {name}")), |(run, solved)| close(name, run, solved))?;

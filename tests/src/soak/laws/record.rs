@@ -1,4 +1,4 @@
-//! A run as its events tell it, beside what it reports.
+//! Reconstructs a run from its events, for comparison with the metrics that it reports.
 
 use super::draw::Draw;
 use switchyard::clock::Time;
@@ -9,22 +9,23 @@ use switchyard::view::View;
 use switchyard::world::World;
 
 pub struct Record {
-    pub draw: Draw,
+    /*>>setup*/ pub draw: Draw,
     pub world: World,
     pub view: View,
     pub events: Events,
 }
 
-/// Times are in seconds.
+/// The data collected from a run's events. Times are in seconds.
 #[derive(Default)]
 pub struct Events {
-    /// By id.
+    /// The tasks, indexed by id.
     pub tasks: Vec<Task>,
-    /// In the order of their ends.
+    /// The finished execution intervals, ordered by end time.
     pub runs: Vec<Run>,
     running: Vec<Run>,
-    /// Requests that were begun, answered and given up.
-    pub requests: [u64; 3],
+    pub requests_started: u64,
+pub requests_answered: u64,
+pub requests_failed: u64,
     pub table: Table,
 }
 
@@ -35,7 +36,7 @@ pub struct Task {
     pub work: f64,
     pub first_run: Option<f64>,
     pub end: Option<f64>,
-    /// Where it was completed.
+    /// The node on which the task completed.
     pub node: Option<NodeId>,
 }
 
@@ -58,9 +59,9 @@ impl Draw {
 }
 
 impl Events {
-    fn stop(&mut self, attempt: (usize, u32), end: f64, left: f64) {
+    fn stop(&mut self, attempt: (usize, u32), end: f64, remaining_work: f64) {
         let stopped = self.running.extract_if(.., |run| run.attempt == attempt).last();
-        self.runs.extend(stopped.map(|run| Run { end, work: run.work - left, ..run }));
+        self.runs.extend(stopped.map(|run| Run { end, work: run.work - remaining_work, ..run }));
     }
 }
 
@@ -97,9 +98,9 @@ impl Sink for Events {
             }
             EventKind::TaskRejected { task, .. } => self.tasks[task.index()].end = Some(at),
             EventKind::Resilience(ref incident) => match **incident {
-                Incident::RequestStarted { .. } => self.requests[0] += 1,
-                Incident::RequestAnswered { .. } => self.requests[1] += 1,
-                Incident::RequestFailed { .. } => self.requests[2] += 1,
+                Incident::RequestStarted { .. } => self.requests_started += 1,
+                Incident::RequestAnswered { .. } => self.requests_answered += 1,
+                Incident::RequestFailed { .. } => self.requests_failed += 1,
                 _ => {}
             },
             _ => {}

@@ -1,4 +1,4 @@
-//! The laws for tiers that call each other, on a draw of their own: a web tier that calls `a` and `b`, of which `a` may call `b`.
+//! Relations between metrics that must hold for service tiers that call each other. They use a separate random scenario: a web tier calls `a` and `b`, and `a` may call `b`.
 
 use super::{Law, Verdict, at_most, close};
 use crate::soak::{any_policy, one_of};
@@ -14,19 +14,19 @@ pub const LAWS: [Law<Tiers>; 11] = [
     ("the end of every call", ends),
     ("the count of calls", count),
     ("the time of a held worker", held_time),
-    ("a list of one call", |it| {
-        same(it, ["{workload.0.calls: a}", "{workload.0.calls: [{class: a, parallel: true}]}"])
+    ("a list of one call", |tiers| {
+        same(tiers, ["{workload.0.calls: a}", "{workload.0.calls: [{class: a, parallel: true}]}"])
     }),
-    ("a call that is never made", |it| {
-        same(it, ["{workload.0.calls: a}", "{workload.0.calls: [a, {class: b, probability: 0}]}"])
+    ("a call that is never made", |tiers| {
+        same(tiers, ["{workload.0.calls: a}", "{workload.0.calls: [a, {class: b, probability: 0}]}"])
     }),
-    ("one sample equal to a fixed time", |it| {
-        same(it, ["{workload.2.service: {fixed: 70ms}}", "{workload.2.service: {samples: [70ms]}}"])
+    ("one sample equal to a fixed time", |tiers| {
+        same(tiers, ["{workload.2.service: {fixed: 70ms}}", "{workload.2.service: {samples: [70ms]}}"])
     }),
-    ("endless patience", |it| same(it, ["{workload.0.patience: null}", "{workload.0.patience: {fixed: 1h}}"])),
-    ("a group equal to its nodes", |it| same(it, ["{}", "{workload.0.nodes: [web1, web2]}"])),
-    ("a region equal to its nodes", |it| {
-        same(it, ["{nodes.0.region: eu}", "{nodes.0.region: eu, workload.0.nodes: [eu]}"])
+    ("endless patience", |tiers| same(tiers, ["{workload.0.patience: null}", "{workload.0.patience: {fixed: 1h}}"])),
+    ("a group equal to its nodes", |tiers| same(tiers, ["{}", "{workload.0.nodes: [web1, web2]}"])),
+    ("a region equal to its nodes", |tiers| {
+        same(tiers, ["{nodes.0.region: eu}", "{nodes.0.region: eu, workload.0.nodes: [eu]}"])
     }),
     ("a warm-up that changes no count", warm_up),
     ("a served tier equal to plain nodes", served),
@@ -37,7 +37,7 @@ const CALLS: &str =
 const TIMES: &str = "{exponential: {mean: 90ms}}|{normal: {mean: 90ms, deviation: 60ms}}|{samples: [1ms, 50ms, 300ms]}\
     |{percentiles: {p50: 50ms, p99: 600ms}}";
 const QUEUES: &str = "fcfs|fcfs|lifo|srtf|{round_robin: {quantum: 40ms, context_switch: 3ms}}|processor_sharing";
-const TROUBLE: &str = "||{policies.client: {timeout: 400ms, cancel: true}, policies.retry: fixed}|{policies.queue_limit: 1}\
+/*>>DISRUPTIONS*/ const TROUBLE: &str = "||{policies.client: {timeout: 400ms, cancel: true}, policies.retry: fixed}|{policies.queue_limit: 1}\
     |{policies.client: {deadline: 700ms, propagate: true}, policies.retry: hedge}|{errors: {rate: 0.2}, policies.retry: fixed}\
     |{workload.0.patience: {exponential: {mean: 200ms}}, workload.2.patience: {fixed: 30ms}}\
     |{script: [{at: 1s, pause: web}, {at: 2s, resume: web}]}|{script: [{at: 1s, set_queue: processor_sharing}, {at: 2s, set_queue: srtf}]}\
@@ -48,9 +48,9 @@ const COUNTS: [&str; 5] =
 
 pub struct Tiers {
     text: String,
-    /// Overrides under which requests may fail or wait for a node; else empty.
-    trouble: &'static str,
-    /// True when tasks on different workers can start together and end together.
+    /// Scenario overrides under which requests may fail or wait for a node. May be empty.
+    /*>>disruption*/ trouble: &'static str,
+    /// Whether tasks on different workers can start together and end together.
     has_ties: bool,
 }
 
@@ -70,7 +70,7 @@ impl Tiers {
         Self { text, trouble: one_of(rng, TROUBLE), has_ties: network == "0" && time.contains("samples") }
     }
 
-    /// Under overrides, each list of them a YAML map.
+    /// Runs the scenario with `overrides`, each a YAML map from paths to values.
     fn run(&self, overrides: &[&str]) -> (World, View) {
         let maps = overrides.iter().filter(|map| !map.is_empty()).map(|map| switchyard::scenario::from_text(map));
         let maps: Vec<serde_json::Map<_, _>> = maps.collect::<Result<_, _>>().expect("overrides are maps");
@@ -92,11 +92,11 @@ fn agree(views: [View; 2], metrics: &[&str]) -> Verdict {
     COUNTS.iter().chain(metrics).try_fold(true, |_, name| close(name, value(&views[1], name), value(&views[0], name)))
 }
 
-fn same(tiers: &Tiers, variants: [&str; 2]) -> Verdict {
+/*>>check_equivalent*/ fn same(tiers: &Tiers, variants: [&str; 2]) -> Verdict {
     agree(variants.map(|variant| tiers.run(&[tiers.trouble, variant]).1), &["clients.latency.mean", "all.wait.mean"])
 }
 
-/// No request stays open, and no worker stays held.
+/// Checks that no request stays open and no worker stays blocked on a call.
 fn ends(tiers: &Tiers) -> Verdict {
     let (world, view) = tiers.run(&[tiers.trouble]);
     if let Some(lost) = world.progress().unfinished.filter(|unfinished| unfinished.broken) {
@@ -114,23 +114,22 @@ fn count(tiers: &Tiers) -> Verdict {
     close("the calls to b", value(&view, "layers.b.requests"), 3.0 * REQUESTS)
 }
 
-/// With workers to spare, holding them costs no time, and each is busy for as long as its request is at the tier.
+/// Checks that, with ample capacity, blocking a worker during its calls adds no latency, and that the worker is busy for as long as its request is at the tier.
 fn held_time(tiers: &Tiers) -> Verdict {
     let ample = "{nodes.0.cpu: 30, policies.queue: fcfs, network.latency: {fixed: 0}}";
-    let [free, held] = ["false", "true"].map(|it| tiers.run(&[ample, &format!("{{workload.0.holds_worker: {it}}}")]).1);
+    let [free, held] = ["false", "true"].map(|holds_worker| tiers.run(&[ample, &format!("{{workload.0.holds_worker: {holds_worker}}}")]).1);
     let busy: f64 = held.workers[..2].iter().map(|worker| worker.utilisation * 30.0 * held.now.as_secs_f64()).sum();
     close("the time of held workers", busy, REQUESTS * value(&held, "clients.latency.mean"))?;
     agree([free, held], &["clients.latency.mean"])
 }
 
 fn warm_up(tiers: &Tiers) -> Verdict {
-    let [whole, late] = ["", "{warm_up: 2s}"].map(|variant| tiers.run(&[tiers.trouble, variant]).1);
-    at_most("the tasks that are measured", late.metrics.all.tasks as f64, whole.metrics.all.tasks as f64)?;
-    agree([whole, late], &["tally.arrived"])
+    let [full_run, after_warm_up] = ["", "{warm_up: 2s}"].map(|variant| tiers.run(&[tiers.trouble, variant]).1);
+    at_most("the tasks that are measured", after_warm_up.metrics.all.tasks as f64, full_run.metrics.all.tasks as f64)?;
+    agree([full_run, after_warm_up], &["tally.arrived"])
 }
 
-/// A worker with replicas shares its processors anew after each request, so it has another turn among the workers that decide at
-/// one instant. Ties then fall differently, and a balancer sees other loads: only the counts are the same.
+/// Checks that a tier served by replicas behaves like plain nodes. A worker with replicas redistributes its processors after each request, which changes the order of simultaneous decisions. Ties then break differently and the balancer sees other loads, so only the counts are compared if ties can occur.
 fn served(tiers: &Tiers) -> Verdict {
     let service =
         "{services: [{name: b, replicas: 2, requests: {cpu: 1}, placed_on: [b1, b2]}], workload.2.served_by: b}";

@@ -75,7 +75,7 @@ impl Run<'_> {
         self.eventually("a connected replica does not catch up", |run| run.all_have_committed(committed))
     }
 
-    /// A replica that lives from one snapshot to the next does catch up with the past, but never comes near the present.
+    /// Checks that replicas keep up under load. A replica that only receives snapshots reaches old commits, but never gets close to the leader.
     fn check_lag(&mut self) -> Result<(), String> {
         for _ in 0..self.bound_in_timeouts() / LAG_TIMEOUTS {
             let committed = self.view.control_tally.entries;
@@ -126,7 +126,7 @@ impl Run<'_> {
         self.require(is_exempt || has_only_grown, "a healthy backup is removed")
     }
 
-    /// In an idle system, a write takes one round trip and one write to disk after it has reached the leader.
+    /// Checks that a write in an idle system takes one round trip and one disk write after it has reached the leader.
     fn check_write_latency(&mut self) -> Result<(), String> {
         let system = &self.case.system;
         let has_more_steps = system.is_primary_backup() || system.protocol == "paxos";

@@ -80,14 +80,14 @@ impl Faults {
     pub fn draw(system: &System, random: &mut Random) -> Self {
         let mut nodes: Vec<_> = (1..=system.nodes).map(|node| format!("n{node}")).collect();
         nodes.sort_by_cached_key(|_| random.0.bits());
-        let mut draw = Draw { system, random, nodes, faults: Self::default() };
-        if !draw.random.one_in(5) {
-            draw.temporary_faults();
+        let mut generator = Draw { system, random, nodes, faults: Self::default() };
+        if !generator.random.one_in(5) {
+            generator.temporary_faults();
         }
-        if draw.random.one_in(2) {
-            draw.lasting_fault();
+        if generator.random.one_in(2) {
+            generator.lasting_fault();
         }
-        draw.faults
+        generator.faults
     }
 
     /// Returns whether nothing happens after the start that could depose a leader.
@@ -103,7 +103,7 @@ impl Faults {
     }
 }
 
-struct Draw<'a> {
+/*>>FaultGenerator*/ struct Draw<'a> {
     system: &'a System,
     random: &'a mut Random,
     /// The names of the control nodes, in a random order.

@@ -45,8 +45,7 @@ pub(super) struct Delays {
 
 impl Delays {
     fn draw(protocol: &str, nodes: u64, timeout: u64, random: &mut Random) -> Self {
-        // These are the percentages of the timeout that a message and a write may take together. Paxos needs two round trips
-        // for an election, and a primary has to renew its lease before the previous one ends.
+        // The budgets are the percentages of the timeout that a message and a write may take together. Paxos needs two round trips for an election, and a primary has to renew its lease before the previous one ends.
         let (near_budget, far_budget) = match protocol {
             "paxos" => (20, 55),
             "primary_backup" => (22, 28),
