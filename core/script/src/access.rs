@@ -1,6 +1,6 @@
-//! The uses of state variables that touch single entries, such as `seen[name] = now` or `recent.len()`.
+//! Finds the uses of a script's state variables that touch single entries, such as `seen[name] = now` or `recent.len()`.
 //!
-//! They are found in the syntax tree. Any other use loads its whole variable, which is always right and takes linear time.
+//! The analysis works on the syntax tree. Any other use loads the whole variable, which is always correct but takes linear time.
 
 use rhai::{AST, ASTFlags, ASTNode, Expr, FnCallExpr, Position, Stmt};
 use std::collections::BTreeMap;
@@ -19,11 +19,11 @@ pub const METHODS: [(&str, usize); 10] = [
     ("remove", 1),
 ];
 
-/// The prefixes of the names of Rhai's other methods that take a list or map for changing it.
+/// Name prefixes of Rhai's other methods that may mutate a list or map.
 const MUTATORS: &str =
     "append,pad,clear,truncate,chop,reverse,splice,split,for_each,dedup,sort,order,drain,retain,mixin,fill_with,call";
 
-/// How an expression uses a variable: it follows `depth` keys, and then does something.
+/// An expression's use of a variable: it follows `depth` keys and then performs `action`.
 #[derive(Clone, Copy)]
 pub struct Access {
     pub depth: usize,
@@ -40,36 +40,36 @@ pub enum Action {
     Method,
 }
 
-/// By the position of the variable's name.
+/// The accesses in a script, keyed by the source position of the variable's name.
 pub type Accesses = BTreeMap<Position, Access>;
 
 pub fn find(ast: &AST, state: &[String]) -> Accesses {
-    let own: Vec<_> = ast.iter_functions().map(|function| function.name).collect();
-    let mut all = Accesses::new();
+    let script_functions: Vec<_> = ast.iter_functions().map(|function| function.name).collect();
+    let mut accesses = Accesses::new();
     ast.walk(&mut |path: &[ASTNode]| {
-        if let [parents @ .., ASTNode::Expr(variable @ Expr::Variable(named, _, position))] = path
-            && state.iter().any(|name| *name == *named.1)
-            && let Some(access) = classify(variable, &named.1, parents, &own)
+        if let [parents @ .., ASTNode::Expr(variable @ Expr::Variable(identifier, _, position))] = path
+            && state.iter().any(|name| *name == *identifier.1)
+            && let Some(access) = classify(variable, &identifier.1, parents, &script_functions)
         {
-            all.insert(*position, access);
+            accesses.insert(*position, access);
         }
         true
     });
-    all
+    accesses
 }
 
-/// The variable whose access begins when a node starts to run. Rhai reports no start of a variable that is assigned to.
+/// Returns the variable whose access begins when `node` starts to run. Rhai reports no start event for the target of an assignment, so the statement is used instead.
 pub fn accessed_variable<'a>(node: ASTNode<'a>) -> Option<(&'a str, Position)> {
     let expression = match node {
         ASTNode::Expr(expression) => expression,
         ASTNode::Stmt(Stmt::Assignment(assignment)) => &assignment.1.lhs,
         _ => return None,
     };
-    if let Expr::Variable(named, _, position) = expression { Some((&named.1, *position)) } else { None }
+    if let Expr::Variable(identifier, _, position) = expression { Some((&identifier.1, *position)) } else { None }
 }
 
-/// `own` names the script's functions, which hide Rhai's.
-fn classify(variable: &Expr, name: &str, parents: &[ASTNode], own: &[&str]) -> Option<Access> {
+/// Returns how `variable` is accessed, or `None` if it must be loaded whole. `script_functions` names the script's functions, which shadow Rhai's.
+fn classify(variable: &Expr, name: &str, parents: &[ASTNode], script_functions: &[&str]) -> Option<Access> {
     let (operand, parents, (depth, method)) = match parents {
         [outer @ .., ASTNode::Expr(chain @ (Expr::Index(parts, ..) | Expr::Dot(parts, ..)))]
             if std::ptr::eq(&parts.lhs, variable) =>
@@ -83,7 +83,7 @@ fn classify(variable: &Expr, name: &str, parents: &[ASTNode], own: &[&str]) -> O
         }
         _ => (variable, parents, (0, None)),
     };
-    let is_implemented = |name: &str, count: usize| METHODS.contains(&(name, count)) && !own.contains(&name);
+    let is_implemented = |name: &str, count: usize| METHODS.contains(&(name, count)) && !script_functions.contains(&name);
     let action = match (method, parents.last()) {
         (Some(method), _) if is_implemented(&method.name, method.args.len()) => Action::Method,
         (Some(method), _) => {
@@ -108,14 +108,14 @@ fn classify(variable: &Expr, name: &str, parents: &[ASTNode], own: &[&str]) -> O
     (depth > 0 || matches!(action, Action::Add | Action::Method)).then_some(Access { depth, action })
 }
 
-/// The rest of a chain of keys and methods, if more than one follows.
+/// Returns the rest of a chain of keys and methods, if more than one follows.
 fn next_link(chain: &Expr) -> Option<&Expr> {
     let (Expr::Index(parts, flags, _) | Expr::Dot(parts, flags, _)) = chain else { return None };
     let continues = matches!(parts.rhs, Expr::Index(..) | Expr::Dot(..)) && !flags.intersects(ASTFlags::BREAK);
     continues.then_some(&parts.rhs)
 }
 
-/// The number of keys before a chain's first method, and that method.
+/// Returns the number of keys before a chain's first method call, and that call.
 fn follow(mut chain: &Expr) -> (usize, Option<&FnCallExpr>) {
     let mut depth = 0;
     loop {
@@ -134,10 +134,10 @@ fn follow(mut chain: &Expr) -> (usize, Option<&FnCallExpr>) {
     }
 }
 
-/// True when an operand can run in the middle of an access: it neither reaches the variable nor leaves a loop.
+/// Returns whether `operand` can be evaluated in the middle of an access: it neither uses the variable `name` nor breaks out of a loop.
 fn is_independent(operand: &Expr, name: &str) -> bool {
     operand.walk(&mut Vec::new(), &mut |path: &[ASTNode]| match path.last() {
-        Some(ASTNode::Expr(Expr::Variable(named, ..))) => named.1 != name,
+        Some(ASTNode::Expr(Expr::Variable(identifier, ..))) => identifier.1 != name,
         Some(ASTNode::Expr(Expr::FnCall(call, _)) | ASTNode::Stmt(Stmt::FnCall(call, _))) => !call.capture_parent_scope,
         Some(ASTNode::Stmt(Stmt::BreakLoop(..))) => false,
         _ => true,

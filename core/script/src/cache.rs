@@ -1,12 +1,12 @@
-//! The states that the interpreter keeps when it is a program of its own, so that its caller need not send them.
+//! Caches script states when the interpreter runs as a separate program, so that the caller need not send the state with each call.
 
 use std::collections::BTreeMap;
 use switchyard_base::interpreter::State;
 
-/// The most entries of all states. Those of runs that have ended are never asked for, and go when the cache is full.
+/// The maximum total number of entries in cached states. States of finished runs are never requested again, and are dropped when the cache is full.
 const ENTRIES_MAX: u64 = 300_000;
 
-/// States by version. Forgetting one costs time, and changes no result.
+/// Script states, keyed by version. An eviction costs time but never changes a result.
 #[derive(Default)]
 pub struct Cache {
     states: BTreeMap<u64, State>,

@@ -1,4 +1,4 @@
-//! The context of the call that runs, which Rhai's callbacks and the library read and change.
+//! The context of the current script call, which Rhai's callbacks and the built-in functions read and modify.
 
 use crate::access::Accesses;
 use crate::store::Store;
@@ -9,25 +9,25 @@ use switchyard_base::hint::cut;
 use switchyard_base::interpreter::{PRINTED_MAX, Slider};
 use switchyard_base::rng::Rng;
 
-/// The most characters of a printed line.
+/// The maximum number of characters in a printed line.
 const LINE_MAX: usize = 200;
 
 #[derive(Default)]
 pub struct Context {
     pub operations_spent: u64,
     pub operations_allowed: u64,
-    /// The statement or expression that was begun last.
+    /// The position of the most recently started statement or expression.
     pub position: Position,
-    /// `None` in a pure call.
+    /// The random stream, or `None` in a call that must have no side effects.
     pub rng: Option<Rng>,
-    /// `None` while the top level runs.
+    /// The script's shared tables, or `None` while its top-level code runs.
     pub tables: Option<Rc<ProgramTables>>,
-    /// The name of the function's last argument, until that is read.
+    /// The name of the function's last argument, until the script reads it.
     pub unread_argument: Option<ImmutableString>,
-    /// `Some` while the top level runs.
+    /// The declarations collected so far. `Some` only while top-level code runs.
     pub top_level: Option<TopLevel>,
     pub store: Store,
-    /// At most 1 more than a run keeps, which tells it that some are left out.
+    /// The printed lines. One more than `PRINTED_MAX` is kept, so that the caller can detect truncation.
     pub printed: Vec<String>,
 }
 
@@ -41,7 +41,7 @@ impl Context {
         }
     }
 
-    /// Takes back the operations that Rhai counts for a call of a place, and not for the same use of a list or map.
+    /// Refunds operations that Rhai counts for a call on a `StateProxy` but not for the same use of a plain list or map.
     pub fn refund(&mut self, operations: u64) {
         self.operations_spent = self.operations_spent.saturating_sub(operations);
     }
@@ -53,14 +53,14 @@ impl Context {
     }
 }
 
-/// What all calls of a script share.
+/// Data shared by all calls of a script.
 pub struct ProgramTables {
     /// The top-level constants. Rhai hides them from functions.
     pub constants: Vec<(String, Dynamic)>,
     pub accesses: Accesses,
 }
 
-/// What the top level declares.
+/// The parameter declarations of a script's top-level code.
 #[derive(Default)]
 pub struct TopLevel {
     /// The constant whose value is being computed.
@@ -77,7 +77,7 @@ pub fn with<T>(change: impl FnOnce(&mut Context) -> T) -> T {
     CONTEXT.with_borrow_mut(change)
 }
 
-/// Runs Rhai in a context, and returns that as it is afterwards.
+/// Calls `run` with `context` installed, and returns its result and the updated context.
 pub fn run_in<T>(context: Context, run: impl FnOnce() -> T) -> (T, Context) {
     CONTEXT.set(context);
     let result = run();

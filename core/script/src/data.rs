@@ -1,19 +1,21 @@
-//! Values between the simulation and Rhai, and what they weigh.
+//! Converts values between the simulation and Rhai, and measures their size and copying cost.
 
 use rhai::{Array, Dynamic, ImmutableString, Map};
 use std::rc::Rc;
 use switchyard_base::interpreter::{Datum, Fault, RecordKind};
 
-/// The most nested calls.
+/// The maximum depth of nested calls.
 pub const CALL_DEPTH_MAX: usize = 24;
-/// The most entries of a list or map, and the most bytes of text in a value.
+/// The maximum number of entries in a list or map, and of bytes of text in a value.
 pub const ENTRIES_MAX: usize = 20_000;
-/// The deepest that lists and maps may nest: copying and dropping them recurse.
+/// The maximum nesting depth of lists and maps. Copying and dropping them is recursive.
 const DEPTH_MAX: usize = 16;
-/// So many entries of a list are copied in the time of one operation.
+/// The number of list entries that can be copied in the time of one operation.
 pub const ENTRIES_PER_OPERATION: u64 = 16;
+/// The number of bytes of text that count as one entry.
+const BYTES_PER_ENTRY: u64 = 8;
 
-/// A task, a node or metrics. It cannot be changed, so a copy is a pointer.
+/// An immutable record of a task, a node or metrics. Cloning it only copies a pointer.
 #[derive(Clone)]
 pub struct SharedRecord(Rc<(RecordKind, Vec<Datum>)>);
 
@@ -23,8 +25,8 @@ impl SharedRecord {
     }
 
     pub fn field(&self, name: &str) -> Option<Dynamic> {
-        let place = self.kind().fields().iter().position(|field| *field == name)?;
-        self.0.1.get(place).cloned().map(to_dynamic)
+        let index = self.kind().fields().iter().position(|field| *field == name)?;
+        self.0.1.get(index).cloned().map(to_dynamic)
     }
 
     pub fn is_same(&self, other: &Self) -> bool {
@@ -47,41 +49,40 @@ pub fn to_dynamic(datum: Datum) -> Dynamic {
     }
 }
 
-/// A value that leaves the interpreter.
+/// Converts a value that leaves the interpreter to a `Datum`.
 pub fn to_datum(value: &Dynamic) -> Result<Datum, Fault> {
     datum(value).ok_or_else(|| Fault::new(0, "a function or a range can be neither returned nor kept as state"))
 }
 
 fn datum(value: &Dynamic) -> Option<Datum> {
-    let plain = (value.as_float().map(Datum::Real))
+    let scalar = (value.as_float().map(Datum::Real))
         .or_else(|_| value.as_int().map(Datum::Integer))
         .or_else(|_| value.as_bool().map(Datum::Flag))
         .or_else(|_| value.as_unit().map(|()| Datum::Unit));
-    if let Ok(plain) = plain {
-        Some(plain)
+    if let Ok(scalar) = scalar {
+        Some(scalar)
     } else if let Some(list) = value.read_lock::<Array>() {
         list.iter().map(datum).collect::<Option<_>>().map(Datum::List)
     } else if let Some(map) = value.read_lock::<Map>() {
         map.iter().map(|(key, value)| Some((key.to_string(), datum(value)?))).collect::<Option<_>>().map(Datum::Map)
-    } else if let Some(shown) = value.read_lock::<SharedRecord>() {
-        Some(Datum::Record(shown.0.0, shown.0.1.clone()))
+    } else if let Some(record) = value.read_lock::<SharedRecord>() {
+        Some(Datum::Record(record.0.0, record.0.1.clone()))
     } else {
         (value.is_string() || value.is_char()).then(|| Datum::Text(value.to_string()))
     }
 }
 
-/// The operations that a use of a value counts as, beyond 1; `None` when it nests too deeply. Rhai counts the copy of a long list
-/// as 1 operation, which would bound neither time nor memory.
+/// Returns the number of extra operations to charge for a use of `value`, or `None` if it nests too deeply. Rhai counts the copy of a long list as one operation, which would bound neither time nor memory.
 pub fn copy_cost(value: &Dynamic) -> Option<u64> {
     entry_count(value, DEPTH_MAX).map(|entries| entries / ENTRIES_PER_OPERATION)
 }
 
-/// True when a value cannot be stored inside so many lists and maps.
+/// Returns whether `value` would exceed the depth limit if stored inside `parents` nested lists and maps.
 pub fn is_too_deep(value: &Dynamic, parents: usize) -> bool {
     DEPTH_MAX.checked_sub(parents).and_then(|depth| entry_count(value, depth)).is_none()
 }
 
-/// The [`Datum::size`] that a value would have.
+/// Returns the [`Datum::size`] that `value` would have after conversion.
 pub fn size(value: &Dynamic) -> u64 {
     entry_count(value, DEPTH_MAX + 1).unwrap_or(u32::MAX.into())
 }
@@ -95,10 +96,10 @@ fn entry_count(value: &Dynamic, depth: usize) -> Option<u64> {
         value
             .read_lock::<Map>()?
             .iter()
-            .map(|(key, entry)| Some(2 + key.len() as u64 / 8 + entry_count(entry, depth)?))
+            .map(|(key, entry)| Some(2 + key.len() as u64 / BYTES_PER_ENTRY + entry_count(entry, depth)?))
             .sum()
     } else if value.is_string() {
-        Some(value.read_lock::<ImmutableString>()?.len() as u64 / 8)
+        Some(value.read_lock::<ImmutableString>()?.len() as u64 / BYTES_PER_ENTRY)
     } else {
         Some(0)
     }

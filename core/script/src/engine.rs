@@ -1,4 +1,4 @@
-//! Rhai with its bounds, and without what would escape them or differ between hosts.
+//! Configures the Rhai engine with resource limits, and disables features that could bypass them or differ between hosts.
 
 use crate::data::{CALL_DEPTH_MAX, ENTRIES_MAX};
 use crate::faults::{NESTED_TOO_DEEPLY, to_rhai_error};
@@ -8,12 +8,12 @@ use rhai::debugger::{DebuggerCommand, DebuggerEvent};
 use rhai::{ASTNode, Dynamic, Engine, EvalAltResult, Scope};
 use switchyard_base::interpreter::Fault;
 
-/// `this` and `curry` reach values past their weighing, `**` is the host's `powf`, and `try` could hide a refusal.
+/// Disabled symbols. `this` and `curry` access values without being charged for their size, `**` uses the host's `powf`, and `try` could swallow an error that must stop the script.
 const DISABLED: [&str; 7] = ["this", "curry", "eval", "Fn", "try", "**", "**="];
 
 #[expect(deprecated, reason = "Rhai marks its callbacks as volatile in this way; its version is pinned")]
 pub fn new() -> Engine {
-    // The seed can be set once, and all threads set the same.
+    // The seed can only be set once, and all threads set the same value.
     let _ = rhai::config::hashing::set_hashing_seed(Some([1, 2, 3, 4]));
     let mut engine = Engine::new_raw();
     library::register(&mut engine);
@@ -45,9 +45,9 @@ pub fn new() -> Engine {
     );
     engine.on_def_var(|is_running, variable, _| {
         context::with(|context| {
-            if let Some(top) = context.top_level.as_mut().filter(|_| is_running) {
+            if let Some(top_level) = context.top_level.as_mut().filter(|_| is_running) {
                 let is_constant = variable.is_const() && variable.nesting_level() == 0;
-                top.current_constant = is_constant.then(|| variable.name().to_owned());
+                top_level.current_constant = is_constant.then(|| variable.name().to_owned());
             }
         });
         Ok(true)
@@ -64,36 +64,36 @@ pub fn new() -> Engine {
     engine
 }
 
-/// Tells the place of a state variable how the node that starts is going to use it.
+/// Notifies a state variable's `StateProxy` of how `node`, which is about to run, will access it.
 fn announce(node: ASTNode, scope: &mut Scope) {
     if let Some((name, position)) = access::accessed_variable(node)
         && let Some(access) = context::with(|context| context.tables.as_ref()?.accesses.get(&position).copied())
-        && let Some(mut place) = scope.get_mut(name).and_then(Dynamic::write_lock::<StateProxy>)
+        && let Some(mut proxy) = scope.get_mut(name).and_then(Dynamic::write_lock::<StateProxy>)
     {
-        place.announce(access);
+        proxy.announce(access);
     }
 }
 
-/// Puts the value of a state variable in the scope for the rest of the call, if its place cannot serve this use.
+/// Replaces a `StateProxy` with the variable's full value for the rest of the call, if the proxy cannot handle this use.
 fn load(variable: Option<&mut Dynamic>) -> Result<(), Box<EvalAltResult>> {
     let Some(variable) = variable else { return Ok(()) };
-    let loaded = variable.write_lock::<StateProxy>().map(|mut place| context::with(|context| place.load(context)));
+    let loaded = variable.write_lock::<StateProxy>().map(|mut proxy| context::with(|context| proxy.load(context)));
     if let Some(value) = loaded.transpose()?.flatten() {
         *variable = value;
     }
     Ok(())
 }
 
-/// Counts the use of a variable by its weight, and supplies a top-level constant where no variable has the name.
+/// Charges the copying cost of a variable, and returns the top-level constant `name` if there is no such local variable.
 fn use_variable(name: &str, local: Option<&Dynamic>) -> Result<Option<Dynamic>, Box<EvalAltResult>> {
     context::with(|context| {
         context.unread_argument.take_if(|unread| *unread == name);
         let tables = context.tables.as_ref().filter(|_| local.is_none());
-        let constant = tables.and_then(|tables| tables.constants.iter().rfind(|(known, _)| known == name));
+        let constant = tables.and_then(|tables| tables.constants.iter().rfind(|(constant_name, _)| constant_name == name));
         let constant = constant.map(|(_, value)| value);
-        let weight = local.or(constant).map_or(Some(0), data::copy_cost);
-        let weight = weight.ok_or_else(|| to_rhai_error(Fault::new(0, NESTED_TOO_DEEPLY)))?;
+        let cost = local.or(constant).map_or(Some(0), data::copy_cost);
+        let cost = cost.ok_or_else(|| to_rhai_error(Fault::new(0, NESTED_TOO_DEEPLY)))?;
         let constant = constant.cloned();
-        context.spend(weight).map(|()| constant)
+        context.spend(cost).map(|()| constant)
     })
 }

@@ -1,4 +1,4 @@
-//! Rhai's errors as sentences with a line, and with what was probably meant. Most readers know Python, so its syntax gets a hint.
+//! Converts Rhai's errors to readable messages with a line number and a suggested fix. Most users know Python, so Python syntax gets a hint.
 
 use crate::context::Context;
 use crate::data::{CALL_DEPTH_MAX, ENTRIES_MAX};
@@ -6,7 +6,10 @@ use rhai::{Dynamic, EvalAltResult, LexError, ParseError, ParseErrorType, Positio
 use switchyard_base::hint::{cut, nearest_word, short};
 use switchyard_base::interpreter::{Fault, RecordKind};
 
-/// Words of Python, and Rhai's for them.
+/// The length at which error text from Rhai or the script is truncated.
+const QUOTED_ERROR_MAX: usize = 200;
+
+/// Python keywords and their Rhai equivalents.
 const PYTHON: [(&str, &str); 7] = [
     ("elif", "else if"),
     ("and", "&&"),
@@ -29,12 +32,12 @@ pub fn too_large(max: u64) -> Fault {
     Fault::new(0, format!("the state has more than {max} entries"))
 }
 
-/// An error of our own, on its way through Rhai, which adds the place.
+/// Wraps `fault` in a Rhai error. Rhai adds the source position as the error propagates.
 pub fn to_rhai_error(fault: Fault) -> Box<EvalAltResult> {
     EvalAltResult::ErrorRuntime(Dynamic::from(fault), Position::NONE).into()
 }
 
-/// The source of a script, and the names of its state.
+/// The source of a script, and the names of its state variables.
 pub struct Source<'a> {
     pub text: &'a str,
     pub state_names: &'a [String],
@@ -44,14 +47,14 @@ fn strip_comment(line: &str) -> &str {
     line.split("//").next().unwrap_or(line).trim()
 }
 
-/// The names and numbers of a text, without its comments.
+/// Returns the identifiers and numbers in `text`, skipping comments.
 pub fn words(text: &str) -> impl Iterator<Item = &str> {
     text.lines()
         .flat_map(|line| strip_comment(line).split(|c: char| !c.is_alphanumeric() && c != '_'))
-        .filter(|it| !it.is_empty())
+        .filter(|word| !word.is_empty())
 }
 
-fn at(position: Position, mut fault: Fault) -> Fault {
+/*>>with_position*/ fn at(position: Position, mut fault: Fault) -> Fault {
     fault.line = position.line().unwrap_or(0) as u32;
     fault.column = position.position().unwrap_or(0) as u32;
     fault
@@ -64,117 +67,117 @@ impl Source<'_> {
 
     pub fn syntax_fault(&self, ParseError(kind, position): ParseError) -> Fault {
         let line = self.line(position);
-        let whole = position.line().and_then(|line| self.text.lines().nth(line - 1)).unwrap_or_default();
+        let raw_line = position.line().and_then(|line| self.text.lines().nth(line - 1)).unwrap_or_default();
         let is_at_colon = matches!(&*kind, ParseErrorType::MissingToken(token, _) if token == "{")
-            && position.position().and_then(|column| whole.chars().nth(column - 1)) == Some(':');
+            && position.position().and_then(|column| raw_line.chars().nth(column - 1)) == Some(':');
         let python = PYTHON.iter().find(|(python, _)| words(line).any(|word| word == *python));
-        let said = |message: &str| Fault::new(0, message);
+        let new_fault = |message: &str| Fault::new(0, message);
         let fault = match (*kind, python) {
             _ if line.starts_with('#') && !line.starts_with("#{") => {
-                said("a comment begins with //").fixing("#", Some("//"))
+                new_fault("a comment begins with //").fixing("#", Some("//"))
             }
             _ if line.starts_with("def ") => {
-                said("this is Rhai, not Python: a function is written fn name(arguments) { ... }")
+                new_fault("this is Rhai, not Python: a function is written fn name(arguments) { ... }")
             }
-            _ if line.starts_with("function ") => said("a function begins with fn").fixing("function", Some("fn")),
-            (_, Some((python, rhai))) => said("this is Rhai, not Python").fixing(python, Some(rhai)),
+            _ if line.starts_with("function ") => new_fault("a function begins with fn").fixing("function", Some("fn")),
+            (_, Some((python, rhai))) => new_fault("this is Rhai, not Python").fixing(python, Some(rhai)),
             _ if line.ends_with(':') || is_at_colon => {
-                said("this is Rhai, not Python: a block stands in { } and not after a colon")
+                new_fault("this is Rhai, not Python: a block stands in { } and not after a colon")
             }
-            _ if line.contains("**") => said(POWER_ADVICE),
+            _ if line.contains("**") => new_fault(POWER_ADVICE),
             (ParseErrorType::VariableUndefined(name), _) => self.unknown_variable(&name, line),
             (ParseErrorType::MissingToken(token, _), _) if token == ";" => return self.missing_semicolon(position),
-            (ParseErrorType::MissingToken(token, _), _) => said(&format!("{token:?} is missing here")),
-            (ParseErrorType::UnexpectedEOF, _) => said("the script ends in the middle of a statement"),
-            (ParseErrorType::ExprTooDeep, _) => said("this expression is nested too deeply: name its parts with let"),
+            (ParseErrorType::MissingToken(token, _), _) => new_fault(&format!("{token:?} is missing here")),
+            (ParseErrorType::UnexpectedEOF, _) => new_fault("the script ends in the middle of a statement"),
+            (ParseErrorType::ExprTooDeep, _) => new_fault("this expression is nested too deeply: name its parts with let"),
             (ParseErrorType::AssignmentToConstant(name), _) => self.constant_fault(&name),
             (ParseErrorType::Reserved(word) | ParseErrorType::BadInput(LexError::UnexpectedInput(word)), _) => {
-                said(&format!("{:?} cannot stand here", short(&word)))
+                new_fault(&format!("{:?} cannot stand here", short(&word)))
             }
-            (other, _) => said(&format!("syntax error: {}", cut(&other.to_string(), 200))),
+            (other, _) => new_fault(&format!("syntax error: {}", cut(&other.to_string(), QUOTED_ERROR_MAX))),
         };
         let mut fault = at(position, fault);
         fault.line = fault.line.clamp(1, self.text.lines().count().max(1) as u32);
         fault
     }
 
-    /// Rhai notices at the next token, which is usually on a later line.
+    /// Reports a missing semicolon on the line that lacks it. Rhai only notices at the next token, which is usually on a later line.
     fn missing_semicolon(&self, position: Position) -> Fault {
         let mut fault = at(position, Fault::new(0, format!("{:?} is missing here", ";")));
         let lines: Vec<_> = self.text.lines().take(fault.line as usize).collect();
         if let Some((last, before)) = lines.split_last()
             && last.chars().take((fault.column as usize).saturating_sub(1)).all(char::is_whitespace)
-            && let Some(place) = before.iter().rposition(|line| !strip_comment(line).is_empty())
+            && let Some(index) = before.iter().rposition(|line| !strip_comment(line).is_empty())
         {
-            fault.line = place as u32 + 1;
+            fault.line = index as u32 + 1;
             fault.column = 0;
         }
         fault
     }
 
     fn unknown_variable(&self, name: &str, line: &str) -> Fault {
-        if self.state_names.iter().any(|known| known == name) {
+        if self.state_names.iter().any(|state_name| state_name == name) {
             return Fault::new(0, format!("{name:?} is not visible in this function: pass it as an argument"));
         }
         let fields = RecordKind::ALL.iter().filter(|record| record.fields().contains(&name));
         let field = fields.map(|record| record.name()).find(|record| words(self.text).any(|word| word == *record));
         let others: Vec<_> = words(self.text).chain(["NEVER"]).filter(|word| *word != name).collect();
-        let is_set = line.strip_prefix(name).is_some_and(|rest| rest.starts_with(" = ") || rest.starts_with('='));
+        let is_assignment = line.strip_prefix(name).is_some_and(|rest| rest.starts_with(" = ") || rest.starts_with('='));
         if line.contains('|') && !line.contains("||") && words(self.text).filter(|word| *word == name).count() > 1 {
             return Fault::new(0, format!("{name:?} is not visible in a closure: use a for loop"));
         }
-        let meant = (nearest_word(name, &others).map(str::to_owned))
-            .or(is_set.then(|| format!("let {name}")))
+        let suggestion = (nearest_word(name, &others).map(str::to_owned))
+            .or(is_assignment.then(|| format!("let {name}")))
             .or(field.map(|record| format!("{record}.{name}")));
-        Fault::new(0, format!("there is no name {:?}", short(name))).fixing(name, meant.as_deref())
+        Fault::new(0, format!("there is no name {:?}", short(name))).fixing(name, suggestion.as_deref())
     }
 
     fn constant_fault(&self, name: &str) -> Fault {
-        if self.state_names.iter().any(|known| known == name) {
+        if self.state_names.iter().any(|state_name| state_name == name) {
             Fault::new(0, STATE_IS_READ_ONLY)
         } else {
             Fault::new(0, "a constant cannot be changed: declare it with let")
         }
     }
 
-    /// The error of a run that ended in this context.
+    /// Converts a runtime error to a `Fault`. `context` is the context of the failed call.
     pub fn runtime_fault(&self, error: &EvalAltResult, context: &Context) -> Fault {
         use EvalAltResult as Error;
         let error = error.unwrap_inner();
         let allowed = context.operations_allowed;
-        let said = |message: String| Fault::new(0, message);
+        let new_fault = |message: String| Fault::new(0, message);
         let fault = match error {
             Error::ErrorRuntime(thrown, _) => (thrown.clone().try_cast::<Fault>())
-                .unwrap_or_else(|| said(format!("the script threw {:?}", cut(&thrown.to_string(), 200)))),
+                .unwrap_or_else(|| new_fault(format!("the script threw {:?}", cut(&thrown.to_string(), QUOTED_ERROR_MAX)))),
             Error::ErrorTerminated(..) => {
-                said(format!("more than {allowed} operations in one call: does a loop never end?"))
+                new_fault(format!("more than {allowed} operations in one call: does a loop never end?"))
             }
             Error::ErrorStackOverflow(_) => {
-                said(format!("more than {CALL_DEPTH_MAX} nested calls: does a recursion never end?"))
+                new_fault(format!("more than {CALL_DEPTH_MAX} nested calls: does a recursion never end?"))
             }
-            Error::ErrorDataTooLarge(..) => said(format!("a text, list or map is longer than {ENTRIES_MAX}")),
+            Error::ErrorDataTooLarge(..) => new_fault(format!("a text, list or map is longer than {ENTRIES_MAX}")),
             Error::ErrorVariableNotFound(name, position) => self.unknown_variable(name, self.line(*position)),
             Error::ErrorAssignmentToConstant(name, _) => self.constant_fault(name),
             Error::ErrorNonPureMethodCallOnConstant(_, position) => {
-                let is_state = |word: &&str| self.state_names.iter().any(|known| known == word);
+                let is_state = |word: &&str| self.state_names.iter().any(|state_name| state_name == word);
                 self.constant_fault(words(self.line(*position)).find(is_state).unwrap_or_default())
             }
             Error::ErrorFunctionNotFound(signature, _) => self.no_function(signature),
-            Error::ErrorArithmetic(..) => said("a whole number overflows, or is divided by 0".to_owned()),
-            Error::ErrorArrayBounds(length, index, _) => said(format!("a list of {length} has no entry {index}")),
+            Error::ErrorArithmetic(..) => new_fault("a whole number overflows, or is divided by 0".to_owned()),
+            Error::ErrorArrayBounds(length, index, _) => new_fault(format!("a list of {length} has no entry {index}")),
             Error::ErrorMismatchDataType(expected, found, _) => {
-                said(format!("wrong type: {found} in place of {expected}"))
+                new_fault(format!("wrong type: {found} in place of {expected}"))
             }
             other => {
                 let text = other.to_string();
-                said(format!("the script failed: {}", cut(text.rsplit_once(" (line").map_or(&*text, |it| it.0), 200)))
+                new_fault(format!("the script failed: {}", cut(text.rsplit_once(" (line").map_or(&*text, |(message, _)| message), QUOTED_ERROR_MAX)))
             }
         };
-        let is_placed = !error.is_system_exception() && !error.position().is_none();
-        at(if is_placed { error.position() } else { context.position }, fault)
+        let has_position = !error.is_system_exception() && !error.position().is_none();
+        at(if has_position { error.position() } else { context.position }, fault)
     }
 
-    /// `signature` is `name (type, type)`.
+    /// Reports an unknown function or wrong argument types. `signature` has the form `name (type, type)`.
     fn no_function(&self, signature: &str) -> Fault {
         let (name, types) = signature.split_once(' ').unwrap_or((signature, "()"));
         if name == "^" {
@@ -182,11 +185,11 @@ impl Source<'_> {
         }
         let types = types.replace("&str | ImmutableString | String", "string");
         let defined = words(self.text).zip(words(self.text).skip(1)).filter(|(word, _)| *word == "fn");
-        let known: Vec<_> = defined.map(|(_, name)| name).chain(NAMES.split(',')).collect();
-        if known.contains(&name) || !name.starts_with(char::is_alphabetic) {
+        let function_names: Vec<_> = defined.map(|(_, name)| name).chain(NAMES.split(',')).collect();
+        if function_names.contains(&name) || !name.starts_with(char::is_alphabetic) {
             Fault::new(0, format!("wrong type: {name} does not take {types}"))
         } else {
-            Fault::new(0, format!("there is no function {:?}", short(name))).fixing(name, nearest_word(name, &known))
+            Fault::new(0, format!("there is no function {:?}", short(name))).fixing(name, nearest_word(name, &function_names))
         }
     }
 }

@@ -1,19 +1,18 @@
-//! The interpreter of scripted policies: Rhai, bounded, and equal on every host.
+//! The interpreter for scripted policies: Rhai with resource limits and identical results on every host.
 //!
-//! It must not know what a script is for. A script is untrusted input: it has no clock, file, network or module, its random
-//! numbers come from the seed of the call, and its mathematics from `libm`.
+//! This crate must not depend on what a script is used for. A script is untrusted input and has no access to clocks, files, the network or modules. Its random numbers come from the seed of the call, and its mathematics from `libm`.
 //!
-//! | module | what it is |
+//! | module | purpose |
 //! | --- | --- |
-//! | `data` | values between the simulation and Rhai |
-//! | `context` | the operations, random stream and constants of the call that runs |
+//! | `data` | conversion of values between the simulation and Rhai |
+//! | `context` | the operation count, random stream and constants of the current call |
 //! | `store` | the state during a call, with its reads and edits |
-//! | `access`, `state_proxy` | the uses of single entries of the state, and what serves them without a copy |
+//! | `access`, `state_proxy` | access to single entries of the state without copying it |
 //! | `library` | the functions that a script can call |
-//! | `engine` | Rhai with its bounds |
-//! | `faults` | Rhai's errors as sentences with a line and a suggestion |
-//! | `program` | a compiled script, and its calls |
-//! | `cache` | the states that it keeps for a caller in another program |
+//! | `engine` | the Rhai engine and its limits |
+//! | `faults` | error messages with a line number and a suggestion |
+//! | `program` | compiling and calling a script |
+//! | `cache` | states cached for a caller in another program |
 
 mod data;
 mod context;
@@ -32,17 +31,17 @@ use std::cell::RefCell;
 use switchyard_base::interpreter::remote::{Answer, Message};
 use switchyard_base::interpreter::{self, Reply, Request, State};
 
-/// How many compiled scripts a thread keeps: those of all lanes of a race.
+/// The number of compiled scripts cached per thread, enough for all runs of a side-by-side comparison.
 const PROGRAMS_MAX: usize = 32;
 
 thread_local! {
     static ENGINE: RefCell<rhai::Engine> = RefCell::new(engine::new());
-    /// The one used last comes first.
+    /// Compiled scripts, most recently used first.
     static PROGRAMS: RefCell<Vec<Program>> = const { RefCell::new(Vec::new()) };
     static CACHE: RefCell<Cache> = RefCell::default();
 }
 
-/// Lets the scenarios of this program have scripts.
+/// Registers the interpreter, so that scenarios in this program can use scripts.
 pub fn install() {
     interpreter::install(serve);
 }
@@ -57,8 +56,8 @@ pub fn serve(request: Request<'_>) -> Reply {
 #[doc(hidden)]
 pub fn serve_remote(Message { mut request, version, variables, next }: Message<'_>) -> Answer {
     if let Some(call) = request.call.as_mut().filter(|_| version != 0) {
-        let known = variables.map(State::new).or_else(|| CACHE.with_borrow_mut(|cache| cache.take(version)));
-        let Some(state) = known else { return Answer::Miss };
+        let state = variables.map(State::new).or_else(|| CACHE.with_borrow_mut(|cache| cache.take(version)));
+        let Some(state) = state else { return Answer::Miss };
         call.state = state;
     }
     let mut reply = answer(request, version == 0);
@@ -70,21 +69,21 @@ pub fn serve_remote(Message { mut request, version, variables, next }: Message<'
     Answer::Reply(reply)
 }
 
-/// With `is_first`, a call gets the script's first state in place of its own.
-fn answer(Request { source, params, call }: Request<'_>, is_first: bool) -> Reply {
-    let run = |engine: &mut rhai::Engine, kept: &mut Vec<Program>| {
-        match kept.iter().position(|program| program.is_compiled_from(source, &params)) {
-            Some(place) => kept[..=place].rotate_right(1),
+/// Compiles the script unless it is cached, and handles the request. If `use_initial_state` is set, the script's initial state replaces the state in the call.
+fn answer(Request { source, params, call }: Request<'_>, use_initial_state: bool) -> Reply {
+    let run = |engine: &mut rhai::Engine, programs: &mut Vec<Program>| {
+        match programs.iter().position(|program| program.is_compiled_from(source, &params)) {
+            Some(index) => programs[..=index].rotate_right(1),
             None => {
-                kept.insert(0, Program::compile(engine, source, &params)?);
-                kept.truncate(PROGRAMS_MAX);
+                programs.insert(0, Program::compile(engine, source, &params)?);
+                programs.truncate(PROGRAMS_MAX);
             }
         }
-        let Some(mut call) = call else { return Ok(Reply::Outline(kept[0].outline.clone())) };
-        if is_first {
-            call.state = kept[0].initial_state.clone();
+        let Some(mut call) = call else { return Ok(Reply::Outline(programs[0].outline.clone())) };
+        if use_initial_state {
+            call.state = programs[0].initial_state.clone();
         }
-        Ok(kept[0].call(engine, call))
+        Ok(programs[0].call(engine, call))
     };
-    ENGINE.with_borrow_mut(|engine| PROGRAMS.with_borrow_mut(|kept| run(engine, kept))).unwrap_or_else(Reply::Failed)
+    ENGINE.with_borrow_mut(|engine| PROGRAMS.with_borrow_mut(|programs| run(engine, programs))).unwrap_or_else(Reply::Failed)
 }

@@ -12,6 +12,9 @@ use rhai::{Array, Dynamic, Engine, EvalAltResult, FnPtr, NativeCallContext};
 use switchyard_base::hint::nearest_word;
 use switchyard_base::interpreter::{Fault, RecordKind, Slider};
 
+/// A bound just under `i64::MAX`, for converting floats to integers.
+const INTEGER_LIMIT: f64 = 9e18;
+
 pub type RhaiResult<T> = Result<T, Box<EvalAltResult>>;
 
 pub fn register(engine: &mut Engine) {
@@ -43,12 +46,12 @@ pub fn register(engine: &mut Engine) {
 }
 
 fn number(value: &Dynamic) -> RhaiResult<f64> {
-    let number = value.as_float().or_else(|_| value.as_int().map(|whole| whole as f64));
+    let number = value.as_float().or_else(|_| value.as_int().map(|integer| integer as f64));
     number.map_err(|_| to_rhai_error(Fault::new(0, "this function takes numbers")))
 }
 
 fn to_integer(number: f64) -> RhaiResult<i64> {
-    if number.abs() < 9e18 {
+    if number.abs() < INTEGER_LIMIT {
         Ok(number as i64)
     } else {
         Err(to_rhai_error(Fault::new(0, format!("{number} is no whole number"))))
@@ -80,21 +83,21 @@ fn register_maths(engine: &mut Engine) {
 
 fn register_records(engine: &mut Engine) {
     engine.register_type_with_name::<SharedRecord>("record");
-    for name in RecordKind::ALL.iter().flat_map(|record| record.fields()) {
-        engine.register_get(name, move |shown: &mut SharedRecord| field(shown, name));
+    for name in RecordKind::ALL.iter().flat_map(|kind| kind.fields()) {
+        engine.register_get(name, move |record: &mut SharedRecord| field(record, name));
     }
     // Rhai tries the indexer for a property without a getter.
-    engine.register_indexer_get(|shown: &mut SharedRecord, name: &str| field(shown, name));
+    engine.register_indexer_get(|record: &mut SharedRecord, name: &str| field(record, name));
     engine.register_fn("==", |a: SharedRecord, b: SharedRecord| a.is_same(&b));
     engine.register_fn("!=", |a: SharedRecord, b: SharedRecord| !a.is_same(&b));
 }
 
-fn field(shown: &SharedRecord, name: &str) -> RhaiResult<Dynamic> {
-    shown.field(name).ok_or_else(|| {
-        let record = shown.kind();
+fn field(record: &SharedRecord, name: &str) -> RhaiResult<Dynamic> {
+    record.field(name).ok_or_else(|| {
+        let kind = record.kind();
         let name = switchyard_base::hint::short(name);
-        let fault = Fault::new(0, format!("{} has no field {name:?}", record.name()));
-        to_rhai_error(fault.fixing(&name, nearest_word(&name, record.fields())))
+        let fault = Fault::new(0, format!("{} has no field {name:?}", kind.name()));
+        to_rhai_error(fault.fixing(&name, nearest_word(&name, kind.fields())))
     })
 }
 
@@ -109,15 +112,15 @@ fn draw<T>(draw: impl FnOnce(&mut switchyard_base::rng::Rng) -> T) -> RhaiResult
 
 /// Declares the constant that is being defined as a parameter, and returns its value.
 fn param(default: Dynamic, min: Dynamic, max: Dynamic) -> RhaiResult<f64> {
-    let is_whole = default.is_int() && min.is_int() && max.is_int();
+    let is_integer = default.is_int() && min.is_int() && max.is_int();
     let default = number(&default)?;
     let min = number(&min)?;
     let max = number(&max)?;
     let declared = context::with(|context| {
-        let top = context.top_level.as_mut().filter(|_| (min..=max).contains(&default) && (max - min).is_finite())?;
-        let name = top.current_constant.take()?;
-        let value = top.params.iter().find(|(given, _)| *given == name).map_or(default, |(_, value)| *value);
-        top.sliders.push(Slider::new(name.clone(), [value, min, max], is_whole));
+        let top_level = context.top_level.as_mut().filter(|_| (min..=max).contains(&default) && (max - min).is_finite())?;
+        let name = top_level.current_constant.take()?;
+        let value = top_level.params.iter().find(|(key, _)| *key == name).map_or(default, |(_, value)| *value);
+        top_level.sliders.push(Slider::new(name.clone(), [value, min, max], is_integer));
         Some((name, value))
     });
     let message = match declared {
@@ -128,7 +131,7 @@ fn param(default: Dynamic, min: Dynamic, max: Dynamic) -> RhaiResult<f64> {
     Err(to_rhai_error(Fault::new(0, message)))
 }
 
-/// Rhai's fills a whole list in 1 operation.
+/// Pads `list` to `length`, charging for each added entry. Rhai's own `pad` fills a whole list in one operation.
 fn pad(list: &mut Array, length: i64, entry: Dynamic) -> RhaiResult<()> {
     let added = length.clamp(0, ENTRIES_MAX as i64 + 1).cast_unsigned().saturating_sub(list.len() as u64);
     context::with(|context| context.spend(added * (1 + copy_cost(&entry).unwrap_or(0))))?;
@@ -136,8 +139,7 @@ fn pad(list: &mut Array, length: i64, entry: Dynamic) -> RhaiResult<()> {
     Ok(())
 }
 
-/// Binary insertion sort. The standard library's sort compares in an order that depends on the size of a pointer, and may panic
-/// on a comparison that is no order.
+/// Sorts `list` by binary insertion. The standard library's sort compares in an order that depends on the pointer size, and may panic if `compare` is not a total order.
 fn sort(cx: &NativeCallContext, list: &mut Array, compare: &FnPtr) -> RhaiResult<()> {
     for next in 1..list.len() {
         let mut low = 0;

@@ -1,4 +1,4 @@
-//! A compiled script. Its top level runs once: its `const` are constants and parameters, and its `let` the first state.
+//! A compiled script. The top-level code runs once: its `const` declarations become constants and parameters, and its `let` declarations the initial state.
 
 use crate::access;
 use crate::context::{self, Context, ProgramTables, TopLevel};
@@ -12,13 +12,13 @@ use switchyard_base::hint::{nearest_word, short};
 use switchyard_base::interpreter::{Call, CallResult, Fault, Function, NEVER, Reply, ScriptOutline, State, UnusedName};
 use switchyard_base::rng::Rng;
 
-/// The most bytes of a script.
+/// The maximum length of a script in bytes.
 const SOURCE_MAX: usize = 20_000;
-/// The most operations of the top level.
+/// The maximum number of operations in top-level code.
 const TOP_OPERATIONS_MAX: u64 = 10_000;
-/// The most entries of the state at first.
-const FIRST_STATE_MAX: u64 = 1_000;
-/// A call takes about as long as so many operations.
+/// The maximum number of entries in the initial state.
+/*>>INITIAL_STATE_MAX*/ const FIRST_STATE_MAX: u64 = 1_000;
+/// The fixed overhead of a call, in operations.
 const CALL_OPERATIONS: u64 = 20;
 
 pub struct Program {
@@ -26,12 +26,12 @@ pub struct Program {
     params: Vec<(String, f64)>,
     ast: AST,
     tables: Rc<ProgramTables>,
-    /// The names of [`Outline::state`].
+    /// The variable names for the values in [`ScriptOutline::state`].
     state_names: Vec<String>,
-    /// Each function's name, and those of its arguments.
+    /// Each function's name and parameter names.
     arguments: Vec<(String, Vec<ImmutableString>)>,
     pub outline: ScriptOutline,
-    /// [`Outline::state`].
+    /// The state built from [`ScriptOutline::state`].
     pub initial_state: State,
 }
 
@@ -51,8 +51,8 @@ impl Program {
         scope.push_constant("NEVER", NEVER);
         let top_level = Some(TopLevel { params: params.to_vec(), ..TopLevel::default() });
         let context = Context { operations_allowed: TOP_OPERATIONS_MAX, top_level, ..Context::default() };
-        let (ran, context) = context::run_in(context, || engine.run_ast_with_scope(&mut scope, &ast));
-        ran.map_err(|error| source.runtime_fault(&error, &context))?;
+        let (result, context) = context::run_in(context, || engine.run_ast_with_scope(&mut scope, &ast));
+        result.map_err(|error| source.runtime_fault(&error, &context))?;
         let variables = scope.iter_raw().filter(|(_, is_constant, _)| !is_constant);
         if variables.map(|(.., value)| size(value)).sum::<u64>() > FIRST_STATE_MAX {
             return Err(too_large(FIRST_STATE_MAX));
@@ -79,13 +79,13 @@ impl Program {
         let mut arguments = Vec::new();
         for function in ast.iter_functions() {
             let name = function.name.to_owned();
-            let begins = |line: &str| words(line).zip(words(line).skip(1)).any(|pair| pair == ("fn", &name));
-            let line = text.lines().position(begins).map_or(0, |place| place as u32 + 1);
+            let defines_function = |line: &str| words(line).zip(words(line).skip(1)).any(|pair| pair == ("fn", &name));
+            let line = text.lines().position(defines_function).map_or(0, |index| index as u32 + 1);
             scope.push(name.clone(), ());
             arguments.push((name.clone(), function.params.iter().map(|&name| name.into()).collect()));
             functions.push(Function { name, arguments: function.params.len(), line });
         }
-        // Rhai lists them in the order of their hashes, which differ between hosts.
+        // Rhai lists functions in the order of their hashes, which differ between hosts.
         functions.sort_by(|a, b| (a.line, &a.name, a.arguments).cmp(&(b.line, &b.name, b.arguments)));
         // Now that the top-level names are known, a misspelt one is found even on a line that never runs.
         engine
@@ -103,19 +103,19 @@ impl Program {
     }
 
     pub fn call(&self, engine: &Engine, call: Call<'_>) -> Reply {
-        let Call { function, arguments, state, chance, operations: operations_allowed } = call;
+        let Call { function, arguments, state, chance: seed, operations: operations_allowed } = call;
         let mut scope = Scope::new();
         for (index, name) in self.state_names.iter().enumerate() {
             scope.push(name.as_str(), StateProxy::of_variable(index));
         }
-        let own = self.arguments.iter().find(|(name, names)| name == function && names.len() == arguments.len());
+        let signature = self.arguments.iter().find(|(name, names)| name == function && names.len() == arguments.len());
         let context = Context {
             operations_spent: CALL_OPERATIONS,
             operations_allowed,
-            rng: chance.map(|chance| Rng::at(chance, [0, 0])),
+            rng: seed.map(|seed| Rng::at(seed, [0, 0])),
             tables: Some(Rc::clone(&self.tables)),
-            unread_argument: own.and_then(|(_, names)| names.last().cloned()),
-            store: Store::new(state, chance.is_none()),
+            unread_argument: signature.and_then(|(_, names)| names.last().cloned()),
+            store: Store::new(state, seed.is_none()),
             ..Context::default()
         };
         let arguments: Vec<_> = arguments.into_iter().map(to_dynamic).collect();
@@ -128,7 +128,7 @@ impl Program {
         });
         // `Scope::iter_raw` starts with the newest variable.
         let variables = scope.iter_raw().zip((0..scope.len()).rev()).map(|((.., value), index)| (index, value));
-        let loaded: Vec<_> = variables.filter(|(_, value)| chance.is_some() && !value.is::<StateProxy>()).collect();
+        let loaded: Vec<_> = variables.filter(|(_, value)| seed.is_some() && !value.is::<StateProxy>()).collect();
         match value.and_then(|value| context.store.finish(&loaded).and_then(|()| to_datum(&value))) {
             Err(fault) => Reply::Aborted(fault, context.printed),
             Ok(value) => Reply::Returned(CallResult {
@@ -171,7 +171,7 @@ fn xor_line(ast: &AST) -> Option<u32> {
 fn unused(ast: &AST, functions: &[Function]) -> Vec<UnusedName> {
     let mut used = Vec::new();
     ast.walk(&mut |path: &[ASTNode]| record_use(path, &mut used));
-    // A closure is a function whose name no script can write.
+    // Closures are compiled to functions with a `$` in their name.
     let named = functions.iter().filter(|function| !function.name.contains('$'));
     let functions =
         named.map(|function| UnusedName { name: function.name.clone(), line: function.line, is_function: true });
@@ -183,15 +183,15 @@ fn unused(ast: &AST, functions: &[Function]) -> Vec<UnusedName> {
             is_function: false,
         })
     });
-    let mut all: Vec<_> = functions.chain(variables).filter(|it| !used.iter().any(|name| *name == it.name)).collect();
-    all.sort_by_key(|it| it.line);
-    all
+    let mut unused_names: Vec<_> = functions.chain(variables).filter(|candidate| !used.iter().any(|name| *name == candidate.name)).collect();
+    unused_names.sort_by_key(|candidate| candidate.line);
+    unused_names
 }
 
-/// Adds the name that the last node of a path reads or calls.
+/// Adds to `used` the name that the last node of `path` reads or calls.
 fn record_use(path: &[ASTNode], used: &mut Vec<ImmutableString>) -> bool {
     match path.last() {
-        Some(ASTNode::Expr(Expr::Variable(named, ..))) => used.push(named.1.clone()),
+        Some(ASTNode::Expr(Expr::Variable(identifier, ..))) => used.push(identifier.1.clone()),
         Some(
             ASTNode::Expr(Expr::FnCall(call, _) | Expr::MethodCall(call, _)) | ASTNode::Stmt(Stmt::FnCall(call, _)),
         ) => {

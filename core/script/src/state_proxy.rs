@@ -1,8 +1,6 @@
-//! A place: what Rhai holds instead of a variable or an entry of the state.
+//! `StateProxy`, a handle that Rhai holds instead of a script's state variable or one of its entries.
 //!
-//! Rhai measures or copies a whole list or map at each method call, but not a value of a type of ours. A place has the indexers
-//! and methods of lists and maps, with their results and errors, and works on the store. It never outlives its expression: the
-//! [`Access`] says at which key a value takes over.
+//! Rhai measures or copies a whole list or map at each method call, but not a value of a custom type. A proxy has the indexers and methods of lists and maps, with the same results and errors, and operates directly on the store. A proxy never outlives its expression: the [`Access`] determines after which key a real value is returned.
 
 use crate::access::{Access, Action, METHODS};
 use crate::context::{self, Context};
@@ -12,20 +10,20 @@ use crate::library::RhaiResult;
 use rhai::{Dynamic, Engine, EvalAltResult, NativeCallContext, Position};
 use switchyard_base::interpreter::{Change, Datum, Key};
 
-/// Loading a variable and storing it again copy it so many times.
+/// The number of copies made by loading a variable and storing it again.
 const COPIES_PER_LOAD: u64 = 3;
 
 #[derive(Clone)]
 pub struct StateProxy {
     path: Vec<Key>,
-    /// Of the expression that runs.
+    /// The access pattern of the running expression.
     access: Access,
-    /// True from the start of that expression until it looks the variable up.
+    /// Whether an expression has announced its access and not yet looked the variable up.
     is_announced: bool,
 }
 
 impl StateProxy {
-    pub fn of_variable(index: usize) -> Self {
+    /*>>for_variable*/ pub fn of_variable(index: usize) -> Self {
         Self { path: vec![Key::Index(index)], access: Access { depth: 0, action: Action::Read }, is_announced: false }
     }
 
@@ -34,7 +32,7 @@ impl StateProxy {
         self.is_announced = true;
     }
 
-    /// The value that takes over from a variable that is looked up, unless the place serves this use.
+    /// Returns the variable's full value on lookup, or `None` if the proxy can handle this use.
     pub fn load(&mut self, context: &mut Context) -> RhaiResult<Option<Dynamic>> {
         let store = &context.store;
         let is_announced = std::mem::take(&mut self.is_announced);
@@ -49,12 +47,12 @@ impl StateProxy {
         self.path.iter().cloned().chain([key]).collect()
     }
 
-    /// `None` for a map.
+    /// Returns the length of the proxied list, or `None` for a map.
     fn list_len(&self, context: &Context) -> Option<usize> {
         if let Some(Datum::List(list)) = context.store.state.get(&self.path) { Some(list.len()) } else { None }
     }
 
-    /// The path of `self[key]`.
+    /// Returns the path of `self[key]`.
     fn index(&self, engine: &Engine, context: &mut Context, key: &Dynamic) -> RhaiResult<Vec<Key>> {
         let mismatch = |expected: &str| {
             let found = engine.map_type_name(key.type_name());
@@ -73,96 +71,96 @@ impl StateProxy {
 }
 
 pub fn register(engine: &mut Engine) {
-    engine.register_indexer_get(|cx: NativeCallContext, place: &mut StateProxy, key: Dynamic| {
-        context::with(|context| get(cx.engine(), context, place, &key))
+    engine.register_indexer_get(|cx: NativeCallContext, proxy: &mut StateProxy, key: Dynamic| {
+        context::with(|context| get(cx.engine(), context, proxy, &key))
     });
-    engine.register_indexer_set(|cx: NativeCallContext, place: &mut StateProxy, key: Dynamic, value: Dynamic| {
-        context::with(|context| set(cx.engine(), context, place, &key, &value))
+    engine.register_indexer_set(|cx: NativeCallContext, proxy: &mut StateProxy, key: Dynamic, value: Dynamic| {
+        context::with(|context| set(cx.engine(), context, proxy, &key, &value))
     });
     for (name, count) in METHODS.into_iter().chain([("+=", 1)]) {
         match count {
-            0 => engine.register_fn(name, move |cx: NativeCallContext, place: &mut StateProxy| {
-                call(&cx, place, name, &mut [])
+            0 => engine.register_fn(name, move |cx: NativeCallContext, proxy: &mut StateProxy| {
+                call(&cx, proxy, name, &mut [])
             }),
-            1 => engine.register_fn(name, move |cx: NativeCallContext, place: &mut StateProxy, a: Dynamic| {
-                call(&cx, place, name, &mut [a])
+            1 => engine.register_fn(name, move |cx: NativeCallContext, proxy: &mut StateProxy, a: Dynamic| {
+                call(&cx, proxy, name, &mut [a])
             }),
             _ => engine.register_fn(
                 name,
-                move |cx: NativeCallContext, place: &mut StateProxy, a: Dynamic, b: Dynamic| {
-                    call(&cx, place, name, &mut [a, b])
+                move |cx: NativeCallContext, proxy: &mut StateProxy, a: Dynamic, b: Dynamic| {
+                    call(&cx, proxy, name, &mut [a, b])
                 },
             ),
         };
     }
 }
 
-/// Rhai also asks here for a property.
-fn get(engine: &Engine, context: &mut Context, place: &StateProxy, key: &Dynamic) -> RhaiResult<Dynamic> {
+/// Implements reading `proxy[key]`. Rhai also calls this for properties.
+fn get(engine: &Engine, context: &mut Context, proxy: &StateProxy, key: &Dynamic) -> RhaiResult<Dynamic> {
     context.refund(1);
-    if let Some(len) = place.list_len(context)
+    if let Some(len) = proxy.list_len(context)
         && let Some(Key::Name(property)) = name(key)
         && ["len", "is_empty"].contains(&&*property)
     {
-        context.store.note_read(&place.path);
+        context.store.note_read(&proxy.path);
         return Ok(if property == "len" { (len as i64).into() } else { (len == 0).into() });
     }
-    let path = place.index(engine, context, key)?;
-    let Access { depth, action } = place.access;
-    let goes_on = path.len() <= depth || matches!(action, Action::Add | Action::Method);
-    if goes_on && is_container(context.store.state.get(&path)) {
-        Ok(Dynamic::from(StateProxy { path, ..*place }))
+    let path = proxy.index(engine, context, key)?;
+    let Access { depth, action } = proxy.access;
+    let access_continues = path.len() <= depth || matches!(action, Action::Add | Action::Method);
+    if access_continues && is_container(context.store.state.get(&path)) {
+        Ok(Dynamic::from(StateProxy { path, ..*proxy }))
     } else {
         read(context, &path, 1)
     }
 }
 
-/// Rhai also hands back whatever a method was called on, changed or not.
-fn set(engine: &Engine, context: &mut Context, place: &StateProxy, key: &Dynamic, value: &Dynamic) -> RhaiResult<()> {
+/// Implements `proxy[key] = value`. Rhai also calls this to write back the receiver of a method call, whether or not it changed.
+fn set(engine: &Engine, context: &mut Context, proxy: &StateProxy, key: &Dynamic, value: &Dynamic) -> RhaiResult<()> {
     context.refund(2);
-    if value.is::<StateProxy>() || matches!(place.access.action, Action::Read | Action::Method) {
+    if value.is::<StateProxy>() || matches!(proxy.access.action, Action::Read | Action::Method) {
         return Ok(());
     }
     context.store.check_writable().map_err(to_rhai_error)?;
-    let path = place.index(engine, context, key)?;
+    let path = proxy.index(engine, context, key)?;
     context.store.put(path, value, Change::Set).map_err(to_rhai_error)
 }
 
-fn call(cx: &NativeCallContext, place: &StateProxy, method: &str, arguments: &mut [Dynamic]) -> RhaiResult<Dynamic> {
-    let done = context::with(|context| {
+fn call(cx: &NativeCallContext, proxy: &StateProxy, method: &str, arguments: &mut [Dynamic]) -> RhaiResult<Dynamic> {
+    let handled = context::with(|context| {
         if !["len", "is_empty", "contains", "get"].contains(&method) {
             context.store.check_writable().map_err(to_rhai_error)?;
         }
-        match place.list_len(context) {
-            Some(len) => on_list(context, place, len, method, arguments),
-            None => on_map(context, place, method, arguments),
+        match proxy.list_len(context) {
+            Some(len) => on_list(context, proxy, len, method, arguments),
+            None => on_map(context, proxy, method, arguments),
         }
     })?;
-    if let Some(result) = done {
+    if let Some(result) = handled {
         return Ok(result);
     }
-    // What is left changes nothing: a search of a list, or an error of types.
+    // The remaining cases do not mutate: they search a list or cause a type error.
     let mut copy = context::with(|context| {
         context.refund(1);
-        read(context, &place.path, 1)
+        read(context, &proxy.path, 1)
     })?;
-    let mut all: Vec<_> = std::iter::once(&mut copy).chain(arguments).collect();
-    // Where `+=` is missing, Rhai would go on to try `+` with the place, and name that in the error.
-    cx.call_native_fn_raw(method.trim_end_matches('='), true, &mut all)
+    let mut call_arguments: Vec<_> = std::iter::once(&mut copy).chain(arguments).collect();
+    // If `+=` is not defined, Rhai would fall back to `+` on the proxy and name the proxy's type in the error.
+    cx.call_native_fn_raw(method.trim_end_matches('='), true, &mut call_arguments)
 }
 
 fn on_map(
     context: &mut Context,
-    place: &StateProxy,
+    proxy: &StateProxy,
     method: &str,
     arguments: &[Dynamic],
 ) -> RhaiResult<Option<Dynamic>> {
     let store = &mut context.store;
-    let path = arguments.first().and_then(name).map(|key| place.entry(key));
+    let path = arguments.first().and_then(name).map(|key| proxy.entry(key));
     Ok(Some(match (method, path, arguments) {
         ("len" | "is_empty", ..) => {
-            store.note_read(&place.path);
-            let len = if let Some(Datum::Map(map)) = store.state.get(&place.path) { map.len() } else { 0 };
+            store.note_read(&proxy.path);
+            let len = if let Some(Datum::Map(map)) = store.state.get(&proxy.path) { map.len() } else { 0 };
             if method == "len" { (len as i64).into() } else { (len == 0).into() }
         }
         ("contains", Some(path), _) => {
@@ -174,7 +172,7 @@ fn on_map(
         ("remove", Some(path), _) => store.edit(path, Change::Unset).map_or(Dynamic::UNIT, to_dynamic),
         ("+=", _, [other]) if other.is_map() => {
             for (name, value) in other.read_lock::<rhai::Map>().iter().flat_map(|map| map.iter()) {
-                store.put(place.entry(Key::Name(name.to_string())), value, Change::Set).map_err(to_rhai_error)?;
+                store.put(proxy.entry(Key::Name(name.to_string())), value, Change::Set).map_err(to_rhai_error)?;
             }
             Dynamic::UNIT
         }
@@ -184,65 +182,65 @@ fn on_map(
 
 fn on_list(
     context: &mut Context,
-    place: &StateProxy,
+    proxy: &StateProxy,
     len: usize,
     method: &str,
     arguments: &[Dynamic],
 ) -> RhaiResult<Option<Dynamic>> {
-    let given = arguments.first().and_then(|index| index.as_int().ok());
-    // Unlike `[]` and `remove`, these methods take an index before the start for the start.
-    let clamped = given.map(|index| offset(len, index).unwrap_or(if index < 0 { 0 } else { len }));
+    let raw_index = arguments.first().and_then(|index| index.as_int().ok());
+    // Unlike `[]` and `remove`, these methods clamp an index before the start to 0.
+    let clamped = raw_index.map(|index| offset(len, index).unwrap_or(if index < 0 { 0 } else { len }));
     Ok(Some(match (method, clamped, arguments) {
         ("len" | "is_empty", ..) => {
-            context.store.note_read(&place.path);
+            context.store.note_read(&proxy.path);
             if method == "len" { (len as i64).into() } else { (len == 0).into() }
         }
         ("get", Some(index), _) => {
-            if given < Some(0) || index == len {
-                context.store.note_read(&place.path);
+            if raw_index < Some(0) || index == len {
+                context.store.note_read(&proxy.path);
             }
-            read(context, &place.entry(Key::Index(index)), 1)?
+            read(context, &proxy.entry(Key::Index(index)), 1)?
         }
         ("set", Some(index), _) if index == len => Dynamic::UNIT,
         ("set", Some(index), [_, value]) => {
-            context.store.put(place.entry(Key::Index(index)), value, Change::Set).map_err(to_rhai_error)?.into()
+            context.store.put(proxy.entry(Key::Index(index)), value, Change::Set).map_err(to_rhai_error)?.into()
         }
         ("+=", _, [other]) if other.is_array() => {
             let other = other.read_lock::<rhai::Array>();
             let mut added = other.iter().flat_map(|list| list.iter()).zip(len..);
-            added.try_for_each(|(value, len)| insert(context, place, len, len, value))?.into()
+            added.try_for_each(|(value, len)| insert(context, proxy, len, len, value))?.into()
         }
-        ("push" | "+=", _, [value]) => insert(context, place, len, len, value)?.into(),
-        ("insert", Some(index), [_, value]) => insert(context, place, len, index, value)?.into(),
-        ("pop", ..) => remove(context, place, len, -1)?,
-        ("shift", ..) => remove(context, place, len, 0)?,
-        ("remove", Some(_), _) => remove(context, place, len, given.unwrap_or_default())?,
+        ("push" | "+=", _, [value]) => insert(context, proxy, len, len, value)?.into(),
+        ("insert", Some(index), [_, value]) => insert(context, proxy, len, index, value)?.into(),
+        ("pop", ..) => remove(context, proxy, len, -1)?,
+        ("shift", ..) => remove(context, proxy, len, 0)?,
+        ("remove", Some(_), _) => remove(context, proxy, len, raw_index.unwrap_or_default())?,
         _ => return Ok(None),
     }))
 }
 
-fn insert(context: &mut Context, place: &StateProxy, len: usize, index: usize, value: &Dynamic) -> RhaiResult<()> {
+fn insert(context: &mut Context, proxy: &StateProxy, len: usize, index: usize, value: &Dynamic) -> RhaiResult<()> {
     if len >= ENTRIES_MAX {
         return Err(EvalAltResult::ErrorDataTooLarge(String::new(), Position::NONE).into());
     }
     context.spend(shift_cost(len, index))?;
     let change = if index == len { Change::Set } else { Change::Insert };
-    context.store.put(place.entry(Key::Index(index)), value, change).map_err(to_rhai_error)
+    context.store.put(proxy.entry(Key::Index(index)), value, change).map_err(to_rhai_error)
 }
 
-fn remove(context: &mut Context, place: &StateProxy, len: usize, index: i64) -> RhaiResult<Dynamic> {
+fn remove(context: &mut Context, proxy: &StateProxy, len: usize, index: i64) -> RhaiResult<Dynamic> {
     let Some(index) = offset(len, index) else { return Ok(Dynamic::UNIT) };
     context.spend(shift_cost(len, index))?;
     let change = if index + 1 == len { Change::Unset } else { Change::Remove };
-    Ok(context.store.edit(place.entry(Key::Index(index)), change).map_or(Dynamic::UNIT, to_dynamic))
+    Ok(context.store.edit(proxy.entry(Key::Index(index)), change).map_or(Dynamic::UNIT, to_dynamic))
 }
 
-/// The operations of making or closing a gap in a list, whose shorter end moves.
+/// Returns the cost in operations of inserting or removing at `index`. The shorter side of the list moves.
 fn shift_cost(len: usize, index: usize) -> u64 {
     index.min(len - index) as u64 / ENTRIES_PER_OPERATION
 }
 
-/// A copy of the value at a path, which counts as so many copies; `()` where there is none.
+/// Returns a copy of the value at `path`, or `()` if there is none, and charges for `copies` copies.
 fn read(context: &mut Context, path: &[Key], copies: u64) -> RhaiResult<Dynamic> {
     context.store.note_read(path);
     let value = context.store.state.get(path).cloned().unwrap_or(Datum::Unit);
@@ -258,7 +256,7 @@ fn name(key: &Dynamic) -> Option<Key> {
     key.as_immutable_string_ref().ok().map(|name| Key::Name(name.to_string()))
 }
 
-/// A negative index counts from the end.
+/// Resolves `index` in a list of length `len`. A negative index counts from the end.
 fn offset(len: usize, index: i64) -> Option<usize> {
     usize::try_from(if index < 0 { index + len as i64 } else { index }).ok().filter(|index| *index < len)
 }

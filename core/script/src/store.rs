@@ -1,13 +1,13 @@
-//! The state during one call, with what the call has read and edited.
+//! A script's state during one call, with a log of the call's reads and edits.
 
 use crate::data::{ENTRIES_MAX, is_too_deep, size, to_datum};
 use crate::faults::{NESTED_TOO_DEEPLY, STATE_IS_READ_ONLY, too_large};
 use rhai::Dynamic;
 use switchyard_base::interpreter::{CellHash, Change, Datum, Edit, Fault, Key, State, cells_read};
 
-/// The most entries of the state. Every queue and every checkpoint has a copy.
+/// The maximum number of entries in the state. Every queue and every checkpoint has a copy.
 pub const STATE_MAX: u64 = 40_000;
-/// A call that reads more cells counts as one that reads the whole state.
+/// The maximum number of tracked reads. A call that reads more cells is treated as reading the whole state.
 const READS_MAX: usize = 32;
 
 #[derive(Default)]
@@ -15,9 +15,9 @@ pub struct Store {
     pub state: State,
     pub is_pure: bool,
     pub edits: Vec<Edit>,
-    /// The entries in `edits`.
+    /// The size of `edits`, in entries.
     logged: u64,
-    /// Of a pure call; at most 1 more than [`READS_MAX`].
+    /// The cells read by a pure (read-only) call. Holds at most one more than [`READS_MAX`].
     reads: Vec<CellHash>,
 }
 
@@ -41,7 +41,7 @@ impl Store {
         if self.reads.len() > READS_MAX { cells_read(&[]).collect() } else { std::mem::take(&mut self.reads) }
     }
 
-    /// True once the edits are as long as a list may be. Variables are then loaded whole, which bounds the log and the state.
+    /// Returns whether the edit log exceeds the maximum list length. Variables are then loaded whole, which bounds the log and the state.
     pub fn is_log_full(&self) -> bool {
         self.logged > ENTRIES_MAX as u64
     }
@@ -65,7 +65,7 @@ impl Store {
         Ok(())
     }
 
-    /// Returns the value that the edit displaces.
+    /// Applies and logs an edit, and returns the value that it replaces or removes.
     pub fn edit(&mut self, path: Vec<Key>, change: Change) -> Option<Datum> {
         self.logged += path.iter().map(Key::size).sum::<u64>();
         let edit = Edit { path, change };
@@ -73,7 +73,7 @@ impl Store {
         self.state.apply(edit)
     }
 
-    /// Ends a call: stores the variables that it has loaded and changed, by their indices, and checks the bound of the state.
+    /// Ends a call: writes back the changed variables among `loaded` (pairs of index and value), and checks the state's size limit.
     pub fn finish(&mut self, loaded: &[(usize, &Dynamic)]) -> Result<(), Fault> {
         if loaded.iter().map(|(_, value)| size(value)).sum::<u64>() > STATE_MAX {
             return Err(too_large(STATE_MAX));

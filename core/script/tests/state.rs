@@ -1,4 +1,4 @@
-//! The state of a script: its entries behave as those of Rhai's own lists and maps, and a call does not cost its size.
+//! Tests that a script's state behaves like Rhai's own lists and maps, and that the cost of a call does not grow with the state's size.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![allow(clippy::unwrap_used)]
@@ -22,12 +22,12 @@ thread_local! {
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         ALLOCATED.set(ALLOCATED.get() + layout.size());
-        // SAFETY: as the caller promises.
+        // SAFETY: the caller upholds the contract of `alloc`.
         unsafe { System.alloc(layout) }
     }
 
     unsafe fn dealloc(&self, pointer: *mut u8, layout: Layout) {
-        // SAFETY: as the caller promises.
+        // SAFETY: the caller upholds the contract of `dealloc`.
         unsafe { System.dealloc(pointer, layout) }
     }
 }
@@ -37,38 +37,38 @@ static ALLOCATOR: Counting = Counting;
 
 type Interpreter = fn(Request<'_>) -> Reply;
 
-/// As the page asks.
+/// Sends `request` through the serialised remote protocol, as the web page does.
 fn through_bytes(request: Request<'_>) -> Reply {
     let send = |message: &remote::Message<'_>| {
-        let there = postcard::to_allocvec(message).unwrap();
-        let back = postcard::to_allocvec(&serve_remote(postcard::from_bytes(&there).unwrap())).unwrap();
-        SENT.set(SENT.get() + there.len() + back.len());
-        postcard::from_bytes(&back).ok()
+        let request_bytes = postcard::to_allocvec(message).unwrap();
+        let reply_bytes = postcard::to_allocvec(&serve_remote(postcard::from_bytes(&request_bytes).unwrap())).unwrap();
+        SENT.set(SENT.get() + request_bytes.len() + reply_bytes.len());
+        postcard::from_bytes(&reply_bytes).ok()
     };
     remote::ask(request, send).unwrap()
 }
 
 #[derive(Clone)]
 struct Instance {
-    ask: Interpreter,
+    /*>>interpreter*/ ask: Interpreter,
     source: String,
     state: State,
 }
 
 impl Instance {
-    fn new(ask: Interpreter, source: String) -> Self {
-        match ask(Request { source: &source, params: Cow::default(), call: None }) {
-            Reply::Outline(outline) => Self { ask, source, state: State::new(outline.state) },
+    fn new(interpreter: Interpreter, source: String) -> Self {
+        match interpreter(Request { source: &source, params: Cow::default(), call: None }) {
+            Reply::Outline(outline) => Self { ask: interpreter, source, state: State::new(outline.state) },
             other => panic!("{source}: {other:?}"),
         }
     }
 
-    /// Calls a function of 1 argument. One whose name starts with `peek` is pure.
+    /// Calls a function with one argument. The call is pure (read-only) if the name starts with `peek`.
     fn call(&mut self, function: &str, argument: i64) -> Result<CallResult, String> {
         let state = std::mem::take(&mut self.state);
-        let chance = (!function.starts_with("peek")).then_some(1);
+        let seed = (!function.starts_with("peek")).then_some(1);
         let call =
-            Some(Call { function, arguments: vec![Datum::Integer(argument)], state, chance, operations: 100_000 });
+            Some(Call { function, arguments: vec![Datum::Integer(argument)], state, chance: seed, operations: 100_000 });
         match (self.ask)(Request { source: &self.source, params: Cow::default(), call }) {
             Reply::Returned(mut returned) => {
                 self.state = std::mem::take(&mut returned.state);
@@ -127,15 +127,15 @@ const MISTAKES: &[&str] = &[
     "m.f = 0..2;",
 ];
 
-/// The value of some statements and the variables after them, or their error.
-fn outcome(ask: Interpreter, top: &str, local: &str, body: &str) -> Result<Datum, String> {
+/// Runs the statements `body` and returns their value and the variables afterwards, or the error.
+fn outcome(interpreter: Interpreter, top_level: &str, local: &str, body: &str) -> Result<Datum, String> {
     let source =
-        format!("{top}\nfn f(x) {{ {local} let value = {{ {body} }}; if x == 0 {{ value }} else {{ [l, e, m, n] }} }}");
-    let mut instance = Instance::new(ask, source);
+        format!("{top_level}\nfn f(x) {{ {local} let value = {{ {body} }}; if x == 0 {{ value }} else {{ [l, e, m, n] }} }}");
+    let mut instance = Instance::new(interpreter, source);
     let value = instance.call("f", 0)?.value;
     let state = &instance.state;
     assert_eq!(state.size(), state.variables().iter().map(Datum::size).sum::<u64>(), "{body}");
-    let after = match top {
+    let after = match top_level {
         "" => instance.call("f", 1)?.value,
         _ => Datum::List(state.variables().iter().cloned().collect()),
     };
@@ -147,18 +147,18 @@ fn state_variables_behave_as_local_ones() {
     for body in READS.iter().chain(WRITES).chain(MISTAKES) {
         let local = outcome(serve, "", VARIABLES, body);
         assert_eq!(local.is_err(), MISTAKES.contains(body), "{body}: {local:?}");
-        for ask in [serve, through_bytes] {
-            assert_eq!(outcome(ask, VARIABLES, "", body), local, "{body}");
+        for interpreter in [serve, through_bytes] {
+            assert_eq!(outcome(interpreter, VARIABLES, "", body), local, "{body}");
         }
     }
 }
 
 #[test]
-fn a_pure_call_reads_the_same_and_cannot_write() {
+fn pure_call_reads_state_but_cannot_write() {
     let peek = |body: &str| Instance::new(serve, format!("{VARIABLES} fn peek(x) {{ {body} }}")).call("peek", 0);
     for body in READS {
         let impure = Instance::new(serve, format!("{VARIABLES} fn f(x) {{ {body} }}")).call("f", 0);
-        assert_eq!(peek(body).map(|it| it.value), impure.map(|it| it.value), "{body}");
+        assert_eq!(peek(body).map(|result| result.value), impure.map(|result| result.value), "{body}");
     }
     for body in ["n = 1", "l[0] = 1", "m.m.c += 1", "l += 1", "l.push(1)", "e.pop()", "m.l.clear()", "m.b[0] = 'q'"] {
         assert!(peek(body).unwrap_err().starts_with("the state cannot be changed here"), "{body}");
@@ -166,7 +166,7 @@ fn a_pure_call_reads_the_same_and_cannot_write() {
 }
 
 #[test]
-fn a_function_of_the_script_gets_the_list_itself() {
+fn script_function_receives_the_list_and_not_a_proxy() {
     let source = "let l = [1, 2]; fn contains(list, x) { list + [x] } fn f(x) { contains(l, x) }";
     let expected = Datum::List([1, 2, 3].map(Datum::Integer).into());
     assert_eq!(Instance::new(serve, source.to_owned()).call("f", 3).unwrap().value, expected);
@@ -182,9 +182,9 @@ fn a_call_costs_at_most_twice_as_much_with_100_times_the_state() {
             deep.m[k] = deep.l[0].shift(); deep.l[0].push(i);
         }
         fn peek(i) { let k = `${i}`; [m[k], m.get(k), k in m, k in deep.m, m.len(), l[i], l.len, deep.l[0][i].abs()] }"#;
-    for ask in [serve, through_bytes] {
+    for interpreter in [serve, through_bytes] {
         let cost = |entries: i64| {
-            let mut instance = Instance::new(ask, source.to_owned());
+            let mut instance = Instance::new(interpreter, source.to_owned());
             (0..entries).for_each(|index| drop(instance.call("fill", index).unwrap()));
             let before = [ALLOCATED.get(), SENT.get()];
             let calls = (0..20).flat_map(|index| [("churn", index), ("peek", index)]);
@@ -198,10 +198,10 @@ fn a_call_costs_at_most_twice_as_much_with_100_times_the_state() {
 }
 
 #[test]
-fn clones_of_a_state_go_their_own_ways() {
+fn state_clones_are_independent() {
     let source = "let l = []; fn add(x) { l.push(x); } fn peek(x) { l }";
-    for ask in [serve, through_bytes] {
-        let mut first = Instance::new(ask, source.to_owned());
+    for interpreter in [serve, through_bytes] {
+        let mut first = Instance::new(interpreter, source.to_owned());
         let mut unused = first.clone();
         first.call("add", 1).unwrap();
         let mut second = first.clone();
@@ -222,7 +222,7 @@ fn clones_of_a_state_go_their_own_ways() {
 }
 
 #[test]
-fn an_edit_that_changes_the_value_of_a_pure_call_meets_its_reads() {
+fn edit_that_changes_a_pure_result_overlaps_its_reads() {
     let terms =
         ["l[0]", "l[-1]", "l.get(3)", "l.len", "m.z", "m.m", "m.l[1]", r#""z" in m"#, "m.keys()", "n", "7 in l"];
     let edits = [
